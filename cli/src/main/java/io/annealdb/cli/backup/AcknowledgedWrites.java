@@ -91,12 +91,10 @@ final class AcknowledgedWrites {
 
     private Optional<DataNodeInfo> holder(NodeId node) {
         return nodes.stream()
-                .filter(
-                        other ->
-                                last.getOrDefault(
-                                                other.id(), PendingWritesReply.getDefaultInstance())
-                                        .getHintedList()
-                                        .contains(node.value()))
+                .filter(other ->
+                        last.getOrDefault(other.id(), PendingWritesReply.getDefaultInstance())
+                                .getHintedList()
+                                .contains(node.value()))
                 .findFirst();
     }
 

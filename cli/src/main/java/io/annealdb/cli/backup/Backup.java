@@ -77,13 +77,12 @@ public final class Backup {
     public BackupManifest run(Instant begun, List<ShardPlace> places, String part)
             throws IOException {
         writes.await()
-                .forEach(
-                        node ->
-                                missing.add(
-                                        "writes that "
-                                                + node
-                                                + " takes have not reached their owners for half a"
-                                                + " minute, and may not be in it; run this again"));
+                .forEach(node ->
+                        missing.add(
+                                "writes that "
+                                        + node
+                                        + " takes have not reached their owners for half a"
+                                        + " minute, and may not be in it; run this again"));
         Map<Long, StoredShard> earlier = EarlierShards.in(store, image.clusterId(), files);
         OwedCopies owed = writes.owed();
         List<ShardCopy> open = places.stream().map(place -> copy(place, earlier, owed)).toList();
@@ -130,15 +129,12 @@ public final class Backup {
                 place.shard().ownerNodes().stream()
                         .filter(node -> image.dataNode(node).isPresent())
                         .sorted(
-                                Comparator.comparing(
-                                                (NodeId node) ->
-                                                        owed.contains(place.shard().id(), node))
+                                Comparator.comparing((NodeId node) ->
+                                                owed.contains(place.shard().id(), node))
                                         .thenComparing(writes::isBehind)
-                                        .thenComparing(
-                                                node ->
-                                                        last.isEmpty()
-                                                                || last.get().owner()
-                                                                        != node.value()))
+                                        .thenComparing(node ->
+                                                last.isEmpty()
+                                                        || last.get().owner() != node.value()))
                         .toList();
         return new ShardCopy(place, last, owners, deletes);
     }

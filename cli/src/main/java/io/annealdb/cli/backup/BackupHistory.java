@@ -143,18 +143,17 @@ public final class BackupHistory implements History, Closeable {
         /** Owners that were apart have taken them; a shard that is written to takes one. */
         private void noteMixedTypes(ShardView view, String measurement, ReadObserver observer) {
             view.fields(measurement)
-                    .forEach(
-                            (field, types) -> {
-                                if (types.size() > 1) {
-                                    observer.damaged(
-                                            "%s: field %s of %s has several types, and comes back as queries show it, as %s"
-                                                    .formatted(
-                                                            this,
-                                                            field,
-                                                            measurement,
-                                                            types.iterator().next().influxName()));
-                                }
-                            });
+                    .forEach((field, types) -> {
+                        if (types.size() > 1) {
+                            observer.damaged(
+                                    "%s: field %s of %s has several types, and comes back as queries show it, as %s"
+                                            .formatted(
+                                                    this,
+                                                    field,
+                                                    measurement,
+                                                    types.iterator().next().influxName()));
+                        }
+                    });
         }
 
         private void write(ShardView view, PointSink sink, Tally tally, int batchBytes)

@@ -146,15 +146,10 @@ final class CopyRounds {
 
     private boolean isBehind(NodeId node, List<ShardCopy> copies) {
         Optional<String> holder = writes.awaitHints(node);
-        holder.ifPresent(
-                other ->
-                        copies.forEach(
-                                copy ->
-                                        copy.failed(
-                                                node,
-                                                name(node)
-                                                        + " is behind: hints wait for it on "
-                                                        + other)));
+        holder.ifPresent(other ->
+                copies.forEach(copy ->
+                        copy.failed(
+                                node, name(node) + " is behind: hints wait for it on " + other)));
         return holder.isPresent();
     }
 

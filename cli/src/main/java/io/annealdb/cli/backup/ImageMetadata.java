@@ -76,12 +76,11 @@ final class ImageMetadata {
                         .setHash(user.password().text())
                         .setAdmin(user.admin());
         user.privileges()
-                .forEach(
-                        (database, privilege) ->
-                                out.addPrivileges(
-                                        InfluxPrivilege.newBuilder()
-                                                .setDatabase(database)
-                                                .setPrivilege(privilege.ordinal())));
+                .forEach((database, privilege) ->
+                        out.addPrivileges(
+                                InfluxPrivilege.newBuilder()
+                                        .setDatabase(database)
+                                        .setPrivilege(privilege.ordinal())));
         return out;
     }
 }

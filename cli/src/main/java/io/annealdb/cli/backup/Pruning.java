@@ -28,12 +28,11 @@ public final class Pruning {
             }
         }
         Set<String> needed = new HashSet<>();
-        kept.forEach(
-                backup ->
-                        backup.shards().stream()
-                                .flatMap(shard -> shard.files().stream())
-                                .map(StoredFile::path)
-                                .forEach(needed::add));
+        kept.forEach(backup ->
+                backup.shards().stream()
+                        .flatMap(shard -> shard.files().stream())
+                        .map(StoredFile::path)
+                        .forEach(needed::add));
         long bytes = 0;
         for (String path : store.list(StoredFile.folder())) {
             if (!needed.contains(path) && StoredFile.isPath(path)) {

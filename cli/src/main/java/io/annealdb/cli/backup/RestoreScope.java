@@ -63,11 +63,10 @@ public record RestoreScope(
                         .map(place -> place.shard().id().toString())
                         .collect(Collectors.toSet());
         return backup.missing().stream()
-                .filter(
-                        what -> {
-                            Matcher shard = OF_SHARD.matcher(what);
-                            return !shard.lookingAt() || !unwanted.contains(shard.group(1));
-                        })
+                .filter(what -> {
+                    Matcher shard = OF_SHARD.matcher(what);
+                    return !shard.lookingAt() || !unwanted.contains(shard.group(1));
+                })
                 .toList();
     }
 }

@@ -90,12 +90,11 @@ final class ShardCopy {
         told.stream()
                 .flatMap(shard -> shard.files().stream())
                 .filter(files::hold)
-                .forEach(
-                        file ->
-                                order.addHave(
-                                        FileProto.newBuilder()
-                                                .setBytes(file.bytes())
-                                                .setCrc32C(file.crc32c())));
+                .forEach(file ->
+                        order.addHave(
+                                FileProto.newBuilder()
+                                        .setBytes(file.bytes())
+                                        .setCrc32C(file.crc32c())));
         return order.build();
     }
 
@@ -106,10 +105,9 @@ final class ShardCopy {
                         stored(
                                 head.getFilesList().stream().map(BlockFiles::of).toList(),
                                 head.getDeletesList().stream()
-                                        .map(
-                                                delete ->
-                                                        deletes.computeIfAbsent(
-                                                                delete, ByteString::toByteArray))
+                                        .map(delete ->
+                                                deletes.computeIfAbsent(
+                                                        delete, ByteString::toByteArray))
                                         .toList(),
                                 owners.element().value(),
                                 head.getRoot().toByteArray()));

@@ -129,9 +129,8 @@ public record Authority(X509Certificate certificate, PrivateKey key, RandomGener
     public X509CRL revoke(Map<BigInteger, Instant> revoked, Instant now) throws IOException {
         JcaX509v2CRLBuilder builder = new JcaX509v2CRLBuilder(certificate, Date.from(now));
         builder.setNextUpdate(certificate.getNotAfter());
-        revoked.forEach(
-                (serial, since) ->
-                        builder.addCRLEntry(serial, Date.from(since), CRLReason.keyCompromise));
+        revoked.forEach((serial, since) ->
+                builder.addCRLEntry(serial, Date.from(since), CRLReason.keyCompromise));
         try {
             builder.addExtension(
                     Extension.authorityKeyIdentifier,

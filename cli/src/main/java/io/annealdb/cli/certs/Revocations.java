@@ -62,17 +62,14 @@ final class Revocations {
         TreeMap<BigInteger, Instant> revoked = new TreeMap<>();
         Set<? extends X509CRLEntry> entries = former.getRevokedCertificates();
         if (entries != null) {
-            entries.forEach(
-                    each ->
-                            revoked.put(
-                                    each.getSerialNumber(), each.getRevocationDate().toInstant()));
+            entries.forEach(each ->
+                    revoked.put(each.getSerialNumber(), each.getRevocationDate().toInstant()));
         }
         Stream.concat(Stream.of(newest), replaced().stream())
-                .filter(
-                        each ->
-                                each.getPublicKey().equals(newest.getPublicKey())
-                                        || each.getSubjectX500Principal()
-                                                .equals(newest.getSubjectX500Principal()))
+                .filter(each ->
+                        each.getPublicKey().equals(newest.getPublicKey())
+                                || each.getSubjectX500Principal()
+                                        .equals(newest.getSubjectX500Principal()))
                 .forEach(each -> revoked.putIfAbsent(each.getSerialNumber(), now));
         PemFile.write(list, false, authority.revoke(revoked, now));
         return list;

@@ -42,11 +42,10 @@ public final class CheckedShard {
         ShardInfo shard = place.shard();
         List<NodeId> answering =
                 check.owners(place).stream()
-                        .filter(
-                                node ->
-                                        compared.unreachable() == null
-                                                || !compared.unreachable()
-                                                        .contains(NodeNames.of(image, node)))
+                        .filter(node ->
+                                compared.unreachable() == null
+                                        || !compared.unreachable()
+                                                .contains(NodeNames.of(image, node)))
                         .toList();
         PointList points =
                 page.isEmpty() || compared.differences().isEmpty()

@@ -48,16 +48,14 @@ public record OwnerRoots(Map<ShardId, Map<NodeId, OwnerRoot>> byShard, boolean s
         Map<ShardId, Map<NodeId, OwnerRoot>> byShard = new HashMap<>();
         places.forEach(place -> byShard.put(place.shard().id(), new TreeMap<>()));
         Map<NodeId, RootsReply> replies = connection.data().roots(image, wanted);
-        replies.forEach(
-                (owner, reply) ->
-                        RootsCodec.decode(owner, reply)
-                                .forEach((shard, root) -> byShard.get(shard).put(owner, root)));
+        replies.forEach((owner, reply) ->
+                RootsCodec.decode(owner, reply)
+                        .forEach((shard, root) -> byShard.get(shard).put(owner, root)));
         boolean summing =
                 replies.entrySet().stream()
-                        .anyMatch(
-                                reply ->
-                                        reply.getValue().getRootsCount()
-                                                < wanted.get(reply.getKey()).size());
+                        .anyMatch(reply ->
+                                reply.getValue().getRootsCount()
+                                        < wanted.get(reply.getKey()).size());
         return new OwnerRoots(byShard, summing);
     }
 

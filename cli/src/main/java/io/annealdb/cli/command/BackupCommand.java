@@ -67,11 +67,10 @@ final class BackupCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         BackupPlace to =
-                place.orElseThrow(
-                        () ->
-                                CommandFailure.wrongUsage(
-                                        "name a folder or s3://BUCKET/PREFIX, or one of list,"
-                                                + " show, verify, prune."));
+                place.orElseThrow(() ->
+                        CommandFailure.wrongUsage(
+                                "name a folder or s3://BUCKET/PREFIX, or one of list,"
+                                        + " show, verify, prune."));
         Instant begun = context.clock().instant();
         try (ClusterConnection cluster = meta.connect()) {
             ClusterImage image = cluster.image();

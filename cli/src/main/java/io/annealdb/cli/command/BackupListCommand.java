@@ -44,15 +44,14 @@ final class BackupListCommand implements Callable<Integer> {
                         .numbers("MISSING")
                         .words("OF")
                         .words("CLUSTER");
-        all.forEach(
-                backup ->
-                        table.row(
-                                backup.name(),
-                                backup.shards().size(),
-                                Units.bytes(backup.bytes()),
-                                backup.missing().size(),
-                                backup.part().isEmpty() ? "everything" : backup.part(),
-                                backup.cluster()));
+        all.forEach(backup ->
+                table.row(
+                        backup.name(),
+                        backup.shards().size(),
+                        Units.bytes(backup.bytes()),
+                        backup.missing().size(),
+                        backup.part().isEmpty() ? "everything" : backup.part(),
+                        backup.cluster()));
         table.print(context.terminal());
         return exitCode;
     }

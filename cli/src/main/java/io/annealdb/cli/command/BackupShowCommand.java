@@ -35,15 +35,14 @@ final class BackupShowCommand implements Callable<Integer> {
                         .words("END")
                         .numbers("SIZE");
         backup.shards()
-                .forEach(
-                        shard ->
-                                table.row(
-                                        shard.id(),
-                                        shard.database(),
-                                        shard.policy(),
-                                        Instant.ofEpochSecond(Math.floorDiv(shard.start(), SECOND)),
-                                        Instant.ofEpochSecond(Math.floorDiv(shard.end(), SECOND)),
-                                        Units.bytes(shard.bytes())));
+                .forEach(shard ->
+                        table.row(
+                                shard.id(),
+                                shard.database(),
+                                shard.policy(),
+                                Instant.ofEpochSecond(Math.floorDiv(shard.start(), SECOND)),
+                                Instant.ofEpochSecond(Math.floorDiv(shard.end(), SECOND)),
+                                Units.bytes(shard.bytes())));
         table.print(context.terminal());
         backup.missing().forEach(context.terminal()::print);
         return backup.missing().isEmpty() ? ExitCode.DONE : ExitCode.FAILED;

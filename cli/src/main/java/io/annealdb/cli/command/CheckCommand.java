@@ -60,10 +60,9 @@ final class CheckCommand implements Callable<Integer> {
                             : ClusterCheck.counting(connection, image);
             CheckReport report =
                     CheckReport.of(check.check(places), image, page.isPresent())
-                            .with(
-                                    each ->
-                                            new CheckedShard(connection, image, check)
-                                                    .beside(each, page, verify));
+                            .with(each ->
+                                    new CheckedShard(connection, image, check)
+                                            .beside(each, page, verify));
             output.print(report, () -> CheckTable.print(report, context.terminal()));
             if (check.awaitsSums()) {
                 context.terminal().note(OwnerRoots.STILL_SUMMING);

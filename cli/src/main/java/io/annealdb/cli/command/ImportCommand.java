@@ -122,11 +122,10 @@ final class ImportCommand implements Callable<Integer> {
         }
         Optional<String> user =
                 Optional.ofNullable(address.getUserInfo())
-                        .map(
-                                pair ->
-                                        InfluxHttp.basic(
-                                                pair.split(":", 2)[0],
-                                                pair.substring(pair.indexOf(':') + 1)));
+                        .map(pair ->
+                                InfluxHttp.basic(
+                                        pair.split(":", 2)[0],
+                                        pair.substring(pair.indexOf(':') + 1)));
         boolean secure = address.getScheme().equals("https");
         return new RemoteInflux(
                 new InfluxHttp(user, secure ? Optional.of(Trust.usual()) : Optional.empty()),

@@ -87,11 +87,10 @@ final class MetaOption extends OptionGroup {
     /** Where the operator's certificate lies; empty: the nodes are called in clear. */
     Optional<Path> tls() {
         return Optional.<Path>ofNullable(tls.getValue())
-                .or(
-                        () ->
-                                Optional.ofNullable(context.environment().get(TLS_VARIABLE))
-                                        .filter(folder -> !folder.isBlank())
-                                        .map(Path::of));
+                .or(() ->
+                        Optional.ofNullable(context.environment().get(TLS_VARIABLE))
+                                .filter(folder -> !folder.isBlank())
+                                .map(Path::of));
     }
 
     /** Whether it is said who asks, so that {@code ANNEAL_PASSWORD} is theirs. */

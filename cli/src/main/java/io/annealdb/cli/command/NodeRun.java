@@ -71,11 +71,10 @@ final class NodeRun {
      */
     ConfigFile config(List<ConfigKey> known) {
         Path file =
-                config.orElseThrow(
-                        () ->
-                                CommandFailure.wrongUsage(
-                                        "missing option --config F; anneal config prints a"
-                                                + " configuration to begin with."));
+                config.orElseThrow(() ->
+                        CommandFailure.wrongUsage(
+                                "missing option --config F; anneal config prints a"
+                                        + " configuration to begin with."));
         ConfigFile.checked("--set", () -> ConfigValues.of(known, set));
         return ConfigFile.read(file, known).with(set);
     }
@@ -106,14 +105,13 @@ final class NodeRun {
     private static void requireFree(Path file) {
         PidFile.at(file)
                 .process()
-                .ifPresent(
-                        running -> {
-                            throw CommandFailure.failed(
-                                    file
-                                            + " belongs to a node that runs, PID "
-                                            + running.pid()
-                                            + ". Stop that one first, or give this one a --pid-file"
-                                            + " of its own.");
-                        });
+                .ifPresent(running -> {
+                    throw CommandFailure.failed(
+                            file
+                                    + " belongs to a node that runs, PID "
+                                    + running.pid()
+                                    + ". Stop that one first, or give this one a --pid-file"
+                                    + " of its own.");
+                });
     }
 }

@@ -44,15 +44,14 @@ final class OperatorsCommand implements Callable<Integer> {
                             + " ANNEAL_PASSWORD.");
         }
         try (ClusterConnection connection = meta.connect()) {
-            required.ifPresent(
-                    value ->
-                            connection
-                                    .meta()
-                                    .execute(
-                                            MetaCommand.newBuilder()
-                                                    .setSetOperatorLogin(
-                                                            SetOperatorLogin.newBuilder()
-                                                                    .setRequired(value))));
+            required.ifPresent(value ->
+                    connection
+                            .meta()
+                            .execute(
+                                    MetaCommand.newBuilder()
+                                            .setSetOperatorLogin(
+                                                    SetOperatorLogin.newBuilder()
+                                                            .setRequired(value))));
             OperatorsReport report = new OperatorsReport(connection.image().operatorLogin());
             output.print(report, () -> report.print(context.terminal()));
             return ExitCode.DONE;

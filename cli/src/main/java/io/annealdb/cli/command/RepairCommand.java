@@ -79,12 +79,11 @@ final class RepairCommand {
                 connection
                         .meta()
                         .repair(id)
-                        .orElseThrow(
-                                () ->
-                                        CommandFailure.failed(
-                                                "there is no repair "
-                                                        + JobName.of(id)
-                                                        + ". anneal repair list names them."));
+                        .orElseThrow(() ->
+                                CommandFailure.failed(
+                                        "there is no repair "
+                                                + JobName.of(id)
+                                                + ". anneal repair list names them."));
         return RepairReport.of(job, connection.image(), context.clock().instant());
     }
 }

@@ -37,10 +37,9 @@ final class RepairPairCommand implements Callable<Integer> {
             return Arrays.stream(ExchangeMode.values())
                     .filter(mode -> mode.toString().equals(text))
                     .findFirst()
-                    .orElseThrow(
-                            () ->
-                                    new TypeConversionException(
-                                            "\"" + text + "\" is none of push, pull, push-pull"));
+                    .orElseThrow(() ->
+                            new TypeConversionException(
+                                    "\"" + text + "\" is none of push, pull, push-pull"));
         }
     }
 

@@ -49,12 +49,11 @@ final class ShardTruncateCommand implements Callable<Integer> {
             CutGroups.Builder cuts = CutGroups.newBuilder();
             for (HotGroup each : hot) {
                 each.cut()
-                        .ifPresent(
-                                at ->
-                                        cuts.addCuts(
-                                                GroupCutProto.newBuilder()
-                                                        .setGroupId(each.group().id())
-                                                        .setAt(at)));
+                        .ifPresent(at ->
+                                cuts.addCuts(
+                                        GroupCutProto.newBuilder()
+                                                .setGroupId(each.group().id())
+                                                .setAt(at)));
             }
             if (cuts.getCutsCount() > 0) {
                 connection.meta().execute(MetaCommand.newBuilder().setCutGroups(cuts));

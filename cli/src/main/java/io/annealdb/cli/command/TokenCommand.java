@@ -64,13 +64,12 @@ final class TokenCommand implements Callable<Integer> {
 
     private String secret() {
         String secret =
-                config.map(
-                                file ->
-                                        ConfigFile.read(file, DataNodeKeys.ALL)
-                                                .as(DataNodeConfig::of)
-                                                .http()
-                                                .accounts()
-                                                .sharedSecret())
+                config.map(file ->
+                                ConfigFile.read(file, DataNodeKeys.ALL)
+                                        .as(DataNodeConfig::of)
+                                        .http()
+                                        .accounts()
+                                        .sharedSecret())
                         .orElseGet(() -> context.environment().getOrDefault(VARIABLE, ""));
         if (secret.isEmpty()) {
             throw CommandFailure.wrongUsage(

@@ -98,18 +98,16 @@ final class UndropCommand implements Callable<Integer> {
         return report.dropped().stream()
                 .filter(each -> each.id().equals(what))
                 .findFirst()
-                .or(
-                        () ->
-                                report.dropped().stream()
-                                        .filter(each -> each.kind().equals("database"))
-                                        .filter(each -> each.database().equals(what))
-                                        .findFirst())
-                .orElseThrow(
-                        () ->
-                                CommandFailure.failed(
-                                        "Nothing that can be brought back is called "
-                                                + what
-                                                + ". anneal dropped lists what can be."));
+                .or(() ->
+                        report.dropped().stream()
+                                .filter(each -> each.kind().equals("database"))
+                                .filter(each -> each.database().equals(what))
+                                .findFirst())
+                .orElseThrow(() ->
+                        CommandFailure.failed(
+                                "Nothing that can be brought back is called "
+                                        + what
+                                        + ". anneal dropped lists what can be."));
     }
 
     private static long number(DroppedReport.Dropped dropped) {

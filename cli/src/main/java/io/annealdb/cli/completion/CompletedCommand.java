@@ -74,14 +74,13 @@ public record CompletedCommand(
                 sentence(spec.usageMessage().description()),
                 spec.options().stream()
                         .filter(option -> !option.hidden())
-                        .map(
-                                option ->
-                                        new CompletedOption(
-                                                List.of(option.names()),
-                                                sentence(option.description()),
-                                                option.arity().max() == 0
-                                                        ? List.of()
-                                                        : List.of(Values.of(option))))
+                        .map(option ->
+                                new CompletedOption(
+                                        List.of(option.names()),
+                                        sentence(option.description()),
+                                        option.arity().max() == 0
+                                                ? List.of()
+                                                : List.of(Values.of(option))))
                         .toList(),
                 spec.positionalParameters().stream().map(Values::of).toList(),
                 command.getSubcommands().entrySet().stream()

@@ -86,12 +86,11 @@ public final class ZshScript {
         return String.join(
                 " ",
                 command.commands().stream()
-                        .map(
-                                below ->
-                                        below.name()
-                                                + "\\:\""
-                                                + escaped(below.description()).replace("\"", "\\\"")
-                                                + "\"")
+                        .map(below ->
+                                below.name()
+                                        + "\\:\""
+                                        + escaped(below.description()).replace("\"", "\\\"")
+                                        + "\"")
                         .toList());
     }
 

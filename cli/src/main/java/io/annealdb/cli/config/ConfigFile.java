@@ -88,29 +88,20 @@ public record ConfigFile(Path file, Map<String, String> texts) {
         known.forEach(key -> sections.add(key.section()));
         Map<String, String> texts = new LinkedHashMap<>();
         root.properties()
-                .forEach(
-                        section -> {
-                            String name = section.getKey();
-                            if (!sections.contains(name)) {
-                                throw CommandFailure.wrongUsage(
-                                        file + ": " + unknownSection(section, known, sections));
-                            }
-                            if (!(section.getValue() instanceof ObjectNode keys)) {
-                                throw CommandFailure.wrongUsage(
-                                        file
-                                                + ": "
-                                                + name
-                                                + " is a section: write ["
-                                                + name
-                                                + "].");
-                            }
-                            keys.properties()
-                                    .forEach(
-                                            key ->
-                                                    texts.put(
-                                                            name + "." + key.getKey(),
-                                                            text(file, name, key)));
-                        });
+                .forEach(section -> {
+                    String name = section.getKey();
+                    if (!sections.contains(name)) {
+                        throw CommandFailure.wrongUsage(
+                                file + ": " + unknownSection(section, known, sections));
+                    }
+                    if (!(section.getValue() instanceof ObjectNode keys)) {
+                        throw CommandFailure.wrongUsage(
+                                file + ": " + name + " is a section: write [" + name + "].");
+                    }
+                    keys.properties()
+                            .forEach(key ->
+                                    texts.put(name + "." + key.getKey(), text(file, name, key)));
+                });
         return texts;
     }
 

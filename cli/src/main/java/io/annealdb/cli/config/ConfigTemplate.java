@@ -21,14 +21,13 @@ public final class ConfigTemplate {
         keys.forEach(
                 key -> sections.computeIfAbsent(key.section(), s -> new ArrayList<>()).add(key));
         StringBuilder text = new StringBuilder("# " + heading + "\n");
-        sections.forEach(
-                (section, ofSection) -> {
-                    text.append("\n[").append(section).append("]\n");
-                    for (ConfigKey key : ofSection) {
-                        text.append("  # ").append(key.comment()).append('\n');
-                        text.append("  ").append(line(key)).append("\n");
-                    }
-                });
+        sections.forEach((section, ofSection) -> {
+            text.append("\n[").append(section).append("]\n");
+            for (ConfigKey key : ofSection) {
+                text.append("  # ").append(key.comment()).append('\n');
+                text.append("  ").append(line(key)).append("\n");
+            }
+        });
         return text.toString();
     }
 

@@ -164,11 +164,8 @@ public final class ClusterConnection implements Closeable {
         long at = view.meta().map(StatusReply::getClosed).orElse(0L);
         List<ShardPlace> differing =
                 view.differing().stream()
-                        .filter(
-                                place ->
-                                        view.data()
-                                                .keySet()
-                                                .containsAll(place.shard().ownerNodes()))
+                        .filter(place ->
+                                view.data().keySet().containsAll(place.shard().ownerNodes()))
                         .toList();
         return at == 0 || differing.isEmpty()
                 ? view
@@ -199,16 +196,15 @@ public final class ClusterConnection implements Closeable {
         return dataAddresses.stream()
                 .flatMap(address -> data.image(address).stream())
                 .max(Comparator.comparingLong(ClusterImage::version))
-                .orElseThrow(
-                        () ->
-                                CommandFailure.away(
-                                        "no data node answers at "
-                                                + dataAddresses.stream()
-                                                        .map(HostPort::toString)
-                                                        .collect(Collectors.joining(","))
-                                                + ". Start one, or name others with --data"
-                                                + " HOST:PORT[,...] (their gRPC port, 8088 by"
-                                                + " default)."));
+                .orElseThrow(() ->
+                        CommandFailure.away(
+                                "no data node answers at "
+                                        + dataAddresses.stream()
+                                                .map(HostPort::toString)
+                                                .collect(Collectors.joining(","))
+                                        + ". Start one, or name others with --data"
+                                        + " HOST:PORT[,...] (their gRPC port, 8088 by"
+                                        + " default)."));
     }
 
     @Override

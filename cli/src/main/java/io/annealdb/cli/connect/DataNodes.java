@@ -166,13 +166,11 @@ public final class DataNodes {
      */
     public Rows versions(DataNodeInfo node, ShardId shard, Map<SeriesKey, long[]> points) {
         return new PointQuestion(shard, points)
-                .ask(
-                        request ->
-                                DataNodeGrpc.newBlockingStub(channel(node))
-                                        .withDeadlineAfter(
-                                                COMPARISON_SILENCE_MAX.toMillis(),
-                                                TimeUnit.MILLISECONDS)
-                                        .versions(request));
+                .ask(request ->
+                        DataNodeGrpc.newBlockingStub(channel(node))
+                                .withDeadlineAfter(
+                                        COMPARISON_SILENCE_MAX.toMillis(), TimeUnit.MILLISECONDS)
+                                .versions(request));
     }
 
     /**
@@ -307,17 +305,16 @@ public final class DataNodes {
         Map<NodeId, ListenableFuture<A>> asked = new TreeMap<>();
         nodes.forEach(node -> asked.put(node.id(), question.apply(node)));
         Map<NodeId, A> answers = new TreeMap<>();
-        asked.forEach(
-                (node, answer) -> {
-                    try {
-                        answers.put(node, answer.get());
-                    } catch (ExecutionException away) {
-                        Refusals.raise(away.getCause());
-                        // Left out: the caller sees who is missing.
-                    } catch (InterruptedException e) {
-                        Thread.currentThread().interrupt();
-                    }
-                });
+        asked.forEach((node, answer) -> {
+            try {
+                answers.put(node, answer.get());
+            } catch (ExecutionException away) {
+                Refusals.raise(away.getCause());
+                // Left out: the caller sees who is missing.
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        });
         return answers;
     }
 }

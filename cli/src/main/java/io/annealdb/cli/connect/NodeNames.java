@@ -22,17 +22,16 @@ public final class NodeNames {
      */
     public static DataNodeInfo find(ClusterImage image, String name) {
         return image.dataNode(name)
-                .orElseThrow(
-                        () ->
-                                CommandFailure.failed(
-                                        "there is no data node \""
-                                                + name
-                                                + "\"."
-                                                + NearestName.hint(
-                                                        name,
-                                                        image.dataNodes().stream()
-                                                                .map(DataNodeInfo::name)
-                                                                .toList())
-                                                + " anneal nodes lists them."));
+                .orElseThrow(() ->
+                        CommandFailure.failed(
+                                "there is no data node \""
+                                        + name
+                                        + "\"."
+                                        + NearestName.hint(
+                                                name,
+                                                image.dataNodes().stream()
+                                                        .map(DataNodeInfo::name)
+                                                        .toList())
+                                        + " anneal nodes lists them."));
     }
 }

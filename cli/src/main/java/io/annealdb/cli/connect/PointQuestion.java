@@ -58,12 +58,11 @@ final class PointQuestion {
 
     private VersionsRequest request() {
         VersionsRequest.Builder request = VersionsRequest.newBuilder().setShardId(shard.value());
-        open.forEach(
-                (series, times) ->
-                        request.addPoints(
-                                SeriesPoints.newBuilder()
-                                        .setSeries(ByteString.copyFrom(series.bytes()))
-                                        .addAllTimes(Longs.asList(times))));
+        open.forEach((series, times) ->
+                request.addPoints(
+                        SeriesPoints.newBuilder()
+                                .setSeries(ByteString.copyFrom(series.bytes()))
+                                .addAllTimes(Longs.asList(times))));
         return request.build();
     }
 

@@ -22,12 +22,11 @@ final class ReplyWatch {
     private static final int SILENT_PINGS_MAX = 3;
 
     private static final ExecutorService READERS =
-            Executors.newCachedThreadPool(
-                    task -> {
-                        Thread thread = new Thread(task, "reply-reader");
-                        thread.setDaemon(true);
-                        return thread;
-                    });
+            Executors.newCachedThreadPool(task -> {
+                Thread thread = new Thread(task, "reply-reader");
+                thread.setDaemon(true);
+                return thread;
+            });
 
     private final String address;
     private final Duration pingEvery;

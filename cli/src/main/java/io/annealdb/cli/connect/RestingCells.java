@@ -50,12 +50,9 @@ final class RestingCells {
                 places.stream().filter(place -> !equal.contains(place.shard().id())).toList();
         if (!left.isEmpty()) {
             Map<ShardId, CellSet> open = new HashMap<>();
-            answers.forEach(
-                    (shard, roots) ->
-                            roots.forEach(
-                                    root ->
-                                            open.merge(
-                                                    shard, root.settling().open(), CellSet::plus)));
+            answers.forEach((shard, roots) ->
+                    roots.forEach(
+                            root -> open.merge(shard, root.settling().open(), CellSet::plus)));
             equal.addAll(equal(left, ask(left, open), answer -> Optional.of(answer.root())));
         }
         return equal;
@@ -98,15 +95,11 @@ final class RestingCells {
         Map<NodeId, RootsReply> replies =
                 DataNodes.askAll(owners, node -> data.stub(node).roots(requests.get(node.id())));
         Map<ShardId, List<OwnerRoot>> roots = new HashMap<>();
-        replies.forEach(
-                (node, reply) ->
-                        RootsCodec.decode(node, requests.get(node), reply)
-                                .byShard()
-                                .forEach(
-                                        (shard, root) ->
-                                                roots.computeIfAbsent(
-                                                                shard, id -> new ArrayList<>())
-                                                        .add(root)));
+        replies.forEach((node, reply) ->
+                RootsCodec.decode(node, requests.get(node), reply)
+                        .byShard()
+                        .forEach((shard, root) ->
+                                roots.computeIfAbsent(shard, id -> new ArrayList<>()).add(root)));
         return roots;
     }
 

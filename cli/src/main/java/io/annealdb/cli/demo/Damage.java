@@ -61,14 +61,11 @@ final class Damage {
     List<Outage> outages(List<CloudWatch.Line> lines, ClusterImage image) {
         List<DevNode> nodes = cluster.nodes();
         return IntStream.range(0, nodes.size())
-                .mapToObj(
-                        at ->
-                                new Outage(
-                                        nodes.get(at),
-                                        missedBy(at, lines),
-                                        at == nodes.size() - 1
-                                                ? largestShards(lines, image)
-                                                : List.of()))
+                .mapToObj(at ->
+                        new Outage(
+                                nodes.get(at),
+                                missedBy(at, lines),
+                                at == nodes.size() - 1 ? largestShards(lines, image) : List.of()))
                 .toList();
     }
 

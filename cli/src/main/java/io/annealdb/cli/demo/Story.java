@@ -245,12 +245,11 @@ final class Story {
                         cluster.connection().view(),
                         place -> place.database().name().equals(DATABASE));
         return shards.shards().stream()
-                .mapToLong(
-                        shard ->
-                                shard.owners().stream()
-                                        .mapToLong(ShardsReport.OwnerCopy::bytes)
-                                        .max()
-                                        .orElse(0))
+                .mapToLong(shard ->
+                        shard.owners().stream()
+                                .mapToLong(ShardsReport.OwnerCopy::bytes)
+                                .max()
+                                .orElse(0))
                 .sum();
     }
 

@@ -81,11 +81,10 @@ public final class DevCluster implements Closeable {
     /** A node that knows its cluster serves from its last image while meta starts. */
     private FutureTask<Void> startBesideMeta(DevNode data) {
         FutureTask<Void> start =
-                new FutureTask<>(
-                        () -> {
-                            nodes.start(data);
-                            return null;
-                        });
+                new FutureTask<>(() -> {
+                    nodes.start(data);
+                    return null;
+                });
         new Thread(start, data.name() + "-start").start();
         return start;
     }

@@ -87,11 +87,8 @@ public record DevPlan(List<DevNode> metas, List<DevNode> datas) {
         return new DevPlan(
                 metas,
                 datas.stream()
-                        .map(
-                                node ->
-                                        node.settings().containsKey(CACHE_KEY)
-                                                ? node
-                                                : node.with(share))
+                        .map(node ->
+                                node.settings().containsKey(CACHE_KEY) ? node : node.with(share))
                         .toList());
     }
 
@@ -177,22 +174,20 @@ public record DevPlan(List<DevNode> metas, List<DevNode> datas) {
         }
         String all = String.join(",", peers.stream().map(MetaSettings::peerText).toList());
         return peers.stream()
-                .map(
-                        peer ->
-                                new DevNode(
-                                        peer.name(),
-                                        DevNode.Kind.META,
-                                        peer.operatorAddress(),
-                                        Map.of(
-                                                "meta.name", peer.name(),
-                                                "meta.dir", folder.node(peer.name()).toString(),
-                                                "meta.bind-address", peer.operatorAddress(),
-                                                "meta.raft-bind-address", peer.raftAddress(),
-                                                "meta.http-bind-address",
-                                                        address(ports, peer.name(), "http"),
-                                                "meta.peers", all,
-                                                "meta.default-replication",
-                                                        Integer.toString(replication))))
+                .map(peer ->
+                        new DevNode(
+                                peer.name(),
+                                DevNode.Kind.META,
+                                peer.operatorAddress(),
+                                Map.of(
+                                        "meta.name", peer.name(),
+                                        "meta.dir", folder.node(peer.name()).toString(),
+                                        "meta.bind-address", peer.operatorAddress(),
+                                        "meta.raft-bind-address", peer.raftAddress(),
+                                        "meta.http-bind-address",
+                                                address(ports, peer.name(), "http"),
+                                        "meta.peers", all,
+                                        "meta.default-replication", Integer.toString(replication))))
                 .toList();
     }
 

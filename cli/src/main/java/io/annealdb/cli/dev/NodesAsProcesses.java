@@ -104,14 +104,13 @@ public final class NodesAsProcesses implements DevNodes {
         files.forEach(file -> file.process().ifPresent(stopping::add));
         synchronized (started) {
             // Not far enough yet to have written its PID.
-            started.forEach(
-                    (name, process) -> {
-                        if (name.startsWith(prefix)
-                                && process.isAlive()
-                                && stopping.stream().noneMatch(p -> p.pid() == process.pid())) {
-                            stopping.add(process.toHandle());
-                        }
-                    });
+            started.forEach((name, process) -> {
+                if (name.startsWith(prefix)
+                        && process.isAlive()
+                        && stopping.stream().noneMatch(p -> p.pid() == process.pid())) {
+                    stopping.add(process.toHandle());
+                }
+            });
         }
         stopping.forEach(ProcessHandle::destroy);
         long deadline = System.nanoTime() + patience.toNanos();

@@ -62,22 +62,16 @@ public final class Readiness {
 
     private boolean isAlive(DevNode node, List<DevNode> metas) {
         return leader(metas)
-                .filter(
-                        status ->
-                                ClusterImage.fromProto(status.getImage())
-                                        .dataNode(node.name())
-                                        .filter(
-                                                known ->
-                                                        status.getNodesList().stream()
-                                                                .anyMatch(
-                                                                        heard ->
-                                                                                heard.getNodeId()
-                                                                                                == known.id()
-                                                                                                        .value()
-                                                                                        && heard.getState()
-                                                                                                .equals(
-                                                                                                        "alive")))
-                                        .isPresent())
+                .filter(status ->
+                        ClusterImage.fromProto(status.getImage())
+                                .dataNode(node.name())
+                                .filter(known ->
+                                        status.getNodesList().stream()
+                                                .anyMatch(heard ->
+                                                        heard.getNodeId() == known.id().value()
+                                                                && heard.getState()
+                                                                        .equals("alive")))
+                                .isPresent())
                 .isPresent();
     }
 

@@ -48,12 +48,11 @@ public final class NodeLogs {
     static void reopen() {
         root((LoggerContext) LoggerFactory.getILoggerFactory())
                 .iteratorForAppenders()
-                .forEachRemaining(
-                        appender -> {
-                            if (appender instanceof FileAppender<ILoggingEvent> file) {
-                                reopen(file);
-                            }
-                        });
+                .forEachRemaining(appender -> {
+                    if (appender instanceof FileAppender<ILoggingEvent> file) {
+                        reopen(file);
+                    }
+                });
     }
 
     private static void reopen(FileAppender<ILoggingEvent> appender) {

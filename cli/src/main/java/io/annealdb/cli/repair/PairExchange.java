@@ -158,14 +158,13 @@ public final class PairExchange {
         if (equal && oneWasWhole) {
             pair.stream()
                     .filter(node -> after.get(node).health() != ReplicaHealth.WHOLE)
-                    .forEach(
-                            node ->
-                                    connection
-                                            .data()
-                                            .mayBeReadAgain(
-                                                    image.dataNode(node).orElseThrow(),
-                                                    shard,
-                                                    after.get(node).loss()));
+                    .forEach(node ->
+                            connection
+                                    .data()
+                                    .mayBeReadAgain(
+                                            image.dataNode(node).orElseThrow(),
+                                            shard,
+                                            after.get(node).loss()));
         }
     }
 

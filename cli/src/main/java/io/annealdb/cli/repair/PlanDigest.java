@@ -58,12 +58,11 @@ public final class PlanDigest {
     public List<PlannedShard> shards() {
         return places.stream()
                 .map(place -> place.shard().id())
-                .map(
-                        shard ->
-                                PlannedShard.newBuilder()
-                                        .setShardId(shard.value())
-                                        .setRoots(PlannedRoots.of(roots.of(shard)))
-                                        .build())
+                .map(shard ->
+                        PlannedShard.newBuilder()
+                                .setShardId(shard.value())
+                                .setRoots(PlannedRoots.of(roots.of(shard)))
+                                .build())
                 .toList();
     }
 

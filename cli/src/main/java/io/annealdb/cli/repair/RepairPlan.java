@@ -178,14 +178,13 @@ public final class RepairPlan {
                                     new OwnerVersions(connection, image, place.shard().id()))
                             .play(living, listed.deletes(), listed.points());
             return previews.stream()
-                    .map(
-                            preview ->
-                                    PlannedHop.of(
-                                            preview,
-                                            living.get(preview.hop().from()).bytes(),
-                                            listed.report(preview.hop()),
-                                            rate,
-                                            image))
+                    .map(preview ->
+                            PlannedHop.of(
+                                    preview,
+                                    living.get(preview.hop().from()).bytes(),
+                                    listed.report(preview.hop()),
+                                    rate,
+                                    image))
                     .toList();
         } catch (OwnerUnavailableException e) {
             throw wentAway(e);
@@ -196,14 +195,11 @@ public final class RepairPlan {
         Map<Hop, HopDifference> left = new HashMap<>();
         check.differences().forEach(pair -> left.put(pair.pair(), pair.difference()));
         return way.stream()
-                .map(
-                        hop -> {
-                            HopDifference difference = left.remove(hop);
-                            return PlannedHop.of(
-                                    hop,
-                                    difference == null ? HopDifference.NONE : difference,
-                                    image);
-                        })
+                .map(hop -> {
+                    HopDifference difference = left.remove(hop);
+                    return PlannedHop.of(
+                            hop, difference == null ? HopDifference.NONE : difference, image);
+                })
                 .toList();
     }
 

@@ -67,10 +67,9 @@ public final class RepairWatch {
             try {
                 RepairJob job =
                         meta.repair(id)
-                                .orElseThrow(
-                                        () ->
-                                                new IllegalStateException(
-                                                        JobName.of(id) + " is forgotten"));
+                                .orElseThrow(() ->
+                                        new IllegalStateException(
+                                                JobName.of(id) + " is forgotten"));
                 heard = clock.instant();
                 shards = job.shards().size();
                 RepairReport report = RepairReport.of(job, image, heard);

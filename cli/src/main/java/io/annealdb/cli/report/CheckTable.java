@@ -69,16 +69,15 @@ public final class CheckTable {
                         .add("" + shard.id());
             }
         }
-        shards.forEach(
-                (names, ids) ->
-                        terminal.print(
-                                terminal.styled(
-                                        style,
-                                        ShardNames.of(ids)
-                                                + ": "
-                                                + what
-                                                + " "
-                                                + String.join(", ", names))));
+        shards.forEach((names, ids) ->
+                terminal.print(
+                        terminal.styled(
+                                style,
+                                ShardNames.of(ids)
+                                        + ": "
+                                        + what
+                                        + " "
+                                        + String.join(", ", names))));
     }
 
     private static Table differences(CheckReport report) {

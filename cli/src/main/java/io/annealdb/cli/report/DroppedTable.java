@@ -22,27 +22,25 @@ public final class DroppedTable {
                         .words("KEPT UNTIL")
                         .numbers("SIZE");
         report.dropped()
-                .forEach(
-                        each ->
-                                table.row(
-                                        each.id(),
-                                        what(each),
-                                        each.why(),
-                                        each.at() == null ? "just now" : each.at(),
-                                        each.until() == null ? "" : each.until(),
-                                        Units.bytes(each.bytes())));
+                .forEach(each ->
+                        table.row(
+                                each.id(),
+                                what(each),
+                                each.why(),
+                                each.at() == null ? "just now" : each.at(),
+                                each.until() == null ? "" : each.until(),
+                                Units.bytes(each.bytes())));
         table.print(terminal);
         report.dropped().stream()
                 .filter(each -> !each.gone().isEmpty())
-                .forEach(
-                        each ->
-                                terminal.print(
-                                        ("%s: no data node that answers has a copy of %d of its %d"
-                                                        + " shards any more.")
-                                                .formatted(
-                                                        each.id(),
-                                                        each.gone().size(),
-                                                        each.shards().size())));
+                .forEach(each ->
+                        terminal.print(
+                                ("%s: no data node that answers has a copy of %d of its %d"
+                                                + " shards any more.")
+                                        .formatted(
+                                                each.id(),
+                                                each.gone().size(),
+                                                each.shards().size())));
     }
 
     private static String what(DroppedReport.Dropped dropped) {

@@ -58,11 +58,8 @@ public record InspectReport(String path, boolean whole, long bytes, List<Inspect
     private static InspectedFile file(Path root, FileReport file) {
         Map<String, Object> holds = new LinkedHashMap<>();
         file.holds()
-                .forEach(
-                        (name, what) ->
-                                holds.put(
-                                        name,
-                                        what instanceof Instant time ? Json.timeOf(time) : what));
+                .forEach((name, what) ->
+                        holds.put(name, what instanceof Instant time ? Json.timeOf(time) : what));
         return new InspectedFile(
                 root.resolve(file.path()).toString(),
                 file.kind(),

@@ -20,12 +20,11 @@ public record MetaNodesReport(String name, List<Member> metaNodes) {
         return new MetaNodesReport(
                 reply.getName(),
                 reply.getMembersList().stream()
-                        .map(
-                                node ->
-                                        new Member(
-                                                node.getName(),
-                                                node.getOperatorAddress(),
-                                                node.getRaftAddress()))
+                        .map(node ->
+                                new Member(
+                                        node.getName(),
+                                        node.getOperatorAddress(),
+                                        node.getRaftAddress()))
                         .toList());
     }
 }

@@ -38,12 +38,11 @@ public record PointReport(
                 value.field().name(),
                 value.field().type().influxName(),
                 value.held().entrySet().stream()
-                        .map(
-                                each ->
-                                        new Holder(
-                                                NodeNames.of(image, each.getKey()),
-                                                each.getValue().value(),
-                                                each.getValue().stamp().toString()))
+                        .map(each ->
+                                new Holder(
+                                        NodeNames.of(image, each.getKey()),
+                                        each.getValue().value(),
+                                        each.getValue().stamp().toString()))
                         .toList(),
                 owners.stream()
                         .filter(owner -> !value.held().containsKey(owner))

@@ -24,15 +24,14 @@ public final class QueueTables {
                         .words("OLDEST")
                         .words("STATE");
         report.queues()
-                .forEach(
-                        queue ->
-                                table.row(
-                                        queue.on(),
-                                        queue.forNode(),
-                                        Units.bytes(queue.bytes()),
-                                        Units.count(queue.points()),
-                                        queue.oldest() == null ? "" : queue.oldest(),
-                                        state(queue)));
+                .forEach(queue ->
+                        table.row(
+                                queue.on(),
+                                queue.forNode(),
+                                Units.bytes(queue.bytes()),
+                                Units.count(queue.points()),
+                                queue.oldest() == null ? "" : queue.oldest(),
+                                state(queue)));
         table.print(terminal);
     }
 
@@ -59,16 +58,15 @@ public final class QueueTables {
                         .words("WHY")
                         .words("AT");
         report.debts()
-                .forEach(
-                        debt ->
-                                table.row(
-                                        debt.shard(),
-                                        debt.forNode(),
-                                        debt.on(),
-                                        debt.start(),
-                                        debt.end(),
-                                        debt.why(),
-                                        debt.at() == null ? "" : debt.at()));
+                .forEach(debt ->
+                        table.row(
+                                debt.shard(),
+                                debt.forNode(),
+                                debt.on(),
+                                debt.start(),
+                                debt.end(),
+                                debt.why(),
+                                debt.at() == null ? "" : debt.at()));
         table.print(terminal);
     }
 }

@@ -31,14 +31,13 @@ public record RemovedNodeReport(
                 node.name(),
                 Json.timeOfMillis(node.at()),
                 node.lostHints().stream()
-                        .map(
-                                hints ->
-                                        new LostHints(
-                                                hints.node()
-                                                        .map(id -> NodeNames.of(image, id))
-                                                        .orElse(null),
-                                                hints.bytes(),
-                                                hints.points()))
+                        .map(hints ->
+                                new LostHints(
+                                        hints.node()
+                                                .map(id -> NodeNames.of(image, id))
+                                                .orElse(null),
+                                        hints.bytes(),
+                                        hints.points()))
                         .toList(),
                 image.underReplicated().size());
     }

@@ -63,15 +63,14 @@ public final class RepairTable {
                         .words("FINISHED")
                         .words("WHY");
         report.repairs()
-                .forEach(
-                        job ->
-                                table.row(
-                                        job.id(),
-                                        StatusTable.state(job.state()),
-                                        job.shards(),
-                                        job.started() == null ? "" : job.started(),
-                                        job.finished() == null ? "" : job.finished(),
-                                        job.reason() == null ? "" : job.reason()));
+                .forEach(job ->
+                        table.row(
+                                job.id(),
+                                StatusTable.state(job.state()),
+                                job.shards(),
+                                job.started() == null ? "" : job.started(),
+                                job.finished() == null ? "" : job.finished(),
+                                job.reason() == null ? "" : job.reason()));
         table.print(terminal);
     }
 

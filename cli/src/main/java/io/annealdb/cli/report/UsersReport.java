@@ -26,11 +26,10 @@ public record UsersReport(List<User> users) {
                 user.name(),
                 user.admin(),
                 user.privileges().entrySet().stream()
-                        .map(
-                                grant ->
-                                        new Grant(
-                                                grant.getKey(),
-                                                grant.getValue().name().toLowerCase(Locale.ROOT)))
+                        .map(grant ->
+                                new Grant(
+                                        grant.getKey(),
+                                        grant.getValue().name().toLowerCase(Locale.ROOT)))
                         .toList());
     }
 

@@ -61,13 +61,12 @@ final class Comparison {
     List<Difference> of(Tally there) throws IOException {
         Map<String, List<Tally.Name>> byPolicy = new TreeMap<>();
         Map<Tally.Name, TreeMap<Long, Tally.Day>> days = new TreeMap<>();
-        there.forEach(
-                (name, some) -> {
-                    String policy = Quoted.name(name.database()) + "." + policy(name);
-                    byPolicy.computeIfAbsent(policy, p -> new ArrayList<>()).add(name);
-                    days.put(name, some);
-                    measurements++;
-                });
+        there.forEach((name, some) -> {
+            String policy = Quoted.name(name.database()) + "." + policy(name);
+            byPolicy.computeIfAbsent(policy, p -> new ArrayList<>()).add(name);
+            days.put(name, some);
+            measurements++;
+        });
         List<Question> questions = new ArrayList<>();
         for (Map.Entry<String, List<Tally.Name>> policy : byPolicy.entrySet()) {
             for (List<Tally.Name> alike : alike(policy.getKey(), policy.getValue())) {
@@ -132,14 +131,13 @@ final class Comparison {
         for (Tally.Name name : names) {
             Map<Long, Tally.Day> own = here.getOrDefault(name.measurement(), Map.of());
             days.get(name)
-                    .forEach(
-                            (day, there) ->
-                                    found.add(
-                                            new Difference(
-                                                    name,
-                                                    LocalDate.ofEpochDay(day),
-                                                    there,
-                                                    own.getOrDefault(day, new Tally.Day()))));
+                    .forEach((day, there) ->
+                            found.add(
+                                    new Difference(
+                                            name,
+                                            LocalDate.ofEpochDay(day),
+                                            there,
+                                            own.getOrDefault(day, new Tally.Day()))));
         }
         found.removeIf(Difference::isNone);
         List<Difference> real = new ArrayList<>();

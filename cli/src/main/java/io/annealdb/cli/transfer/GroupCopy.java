@@ -56,14 +56,11 @@ final class GroupCopy {
     private static List<InfluxShardGroup> unusual(InfluxPolicy policy, Set<Long> shards) {
         return policy.getShardGroupsList().stream()
                 .filter(group -> group.getDeletedAt() == 0)
-                .filter(
-                        group ->
-                                group.getEndTime() - group.getStartTime()
-                                        != policy.getShardGroupDuration())
-                .filter(
-                        group ->
-                                group.getShardsList().stream()
-                                        .anyMatch(shard -> shards.contains(shard.getId())))
+                .filter(group ->
+                        group.getEndTime() - group.getStartTime() != policy.getShardGroupDuration())
+                .filter(group ->
+                        group.getShardsList().stream()
+                                .anyMatch(shard -> shards.contains(shard.getId())))
                 .toList();
     }
 

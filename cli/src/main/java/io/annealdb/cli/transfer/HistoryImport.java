@@ -78,15 +78,14 @@ public final class HistoryImport {
         Statements statements = new Statements(plan.nodes());
         Optional<MetadataCopy> metadata =
                 source.meta()
-                        .map(
-                                of ->
-                                        new MetadataCopy(
-                                                of,
-                                                plan::wants,
-                                                plan.database().isEmpty(),
-                                                plan.meta(),
-                                                statements,
-                                                plan.replication()));
+                        .map(of ->
+                                new MetadataCopy(
+                                        of,
+                                        plan::wants,
+                                        plan.database().isEmpty(),
+                                        plan.meta(),
+                                        statements,
+                                        plan.replication()));
         if (metadata.isPresent()) {
             metadata.get().databases();
         }

@@ -64,13 +64,12 @@ public record ImportReport(
         if (!missing.isEmpty()) {
             Table table =
                     new Table().words("MEASUREMENT").words("DAY").numbers("THERE").numbers("HERE");
-            missing.forEach(
-                    day ->
-                            table.row(
-                                    day.measurement,
-                                    day.day,
-                                    Units.count(day.there),
-                                    Units.count(day.here)));
+            missing.forEach(day ->
+                    table.row(
+                            day.measurement,
+                            day.day,
+                            Units.count(day.there),
+                            Units.count(day.here)));
             table.print(terminal);
             if (missingDays > missing.size()) {
                 terminal.print("and " + Units.count(missingDays - missing.size(), "day") + " more");

@@ -133,18 +133,16 @@ final class ImportState {
         damaged.forEach(out.putArray("damaged")::add);
         refused.forEach(out.putArray("refused")::add);
         ArrayNode days = out.putArray("days");
-        tally.forEach(
-                (name, some) ->
-                        some.forEach(
-                                (number, day) ->
-                                        days.addArray()
-                                                .add(name.database())
-                                                .add(name.policy())
-                                                .add(name.measurement())
-                                                .add(number)
-                                                .add(day.values())
-                                                .add(day.sum())
-                                                .add(day.size())));
+        tally.forEach((name, some) ->
+                some.forEach((number, day) ->
+                        days.addArray()
+                                .add(name.database())
+                                .add(name.policy())
+                                .add(name.measurement())
+                                .add(number)
+                                .add(day.values())
+                                .add(day.sum())
+                                .add(day.size())));
         Files.createDirectories(file.toAbsolutePath().getParent());
         Path next = file.resolveSibling(file.getFileName() + ".tmp");
         Files.write(next, JSON.writeValueAsBytes(out));

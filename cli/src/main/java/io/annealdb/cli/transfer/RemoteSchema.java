@@ -65,14 +65,13 @@ final class RemoteSchema {
         int widest = fields.values().stream().mapToInt(Map::size).max().orElse(0);
         Map<String, Long> series = series(widest);
         List<RemoteMeasurement> found = new ArrayList<>();
-        fields.forEach(
-                (name, types) -> {
-                    List<Shape.Column> columns = new ArrayList<>();
-                    types.forEach((field, some) -> columns.add(new Shape.Column(field, of(some))));
-                    boolean mixed = types.values().stream().anyMatch(some -> some.size() > 1);
-                    long all = series.getOrDefault(name, 1L);
-                    found.add(new RemoteMeasurement(name, columns, mixed, all, all / shards + 1));
-                });
+        fields.forEach((name, types) -> {
+            List<Shape.Column> columns = new ArrayList<>();
+            types.forEach((field, some) -> columns.add(new Shape.Column(field, of(some))));
+            boolean mixed = types.values().stream().anyMatch(some -> some.size() > 1);
+            long all = series.getOrDefault(name, 1L);
+            found.add(new RemoteMeasurement(name, columns, mixed, all, all / shards + 1));
+        });
         return found;
     }
 

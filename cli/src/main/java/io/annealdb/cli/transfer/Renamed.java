@@ -20,15 +20,14 @@ public record Renamed(History history, String from, String to) implements Histor
     @Override
     public Optional<InfluxMetaData> meta() throws IOException {
         return history.meta()
-                .map(
-                        meta ->
-                                InfluxMetaData.newBuilder()
-                                        .addAllDatabases(
-                                                meta.getDatabasesList().stream()
-                                                        .filter(of -> of.getName().equals(from))
-                                                        .map(this::renamed)
-                                                        .toList())
-                                        .build());
+                .map(meta ->
+                        InfluxMetaData.newBuilder()
+                                .addAllDatabases(
+                                        meta.getDatabasesList().stream()
+                                                .filter(of -> of.getName().equals(from))
+                                                .map(this::renamed)
+                                                .toList())
+                                .build());
     }
 
     private InfluxDatabase renamed(InfluxDatabase database) {
@@ -66,17 +65,13 @@ public record Renamed(History history, String from, String to) implements Histor
                 throws IOException {
             Tally own = new Tally();
             shard.read(new Relabeled(sink, database), own, observer, batchBytes);
-            own.forEach(
-                    (name, days) ->
-                            days.forEach(
-                                    (number, day) ->
-                                            tally.day(
-                                                            new Tally.Name(
-                                                                    database,
-                                                                    name.policy(),
-                                                                    name.measurement()),
-                                                            number * Tally.DAY)
-                                                    .add(day)));
+            own.forEach((name, days) ->
+                    days.forEach((number, day) ->
+                            tally.day(
+                                            new Tally.Name(
+                                                    database, name.policy(), name.measurement()),
+                                            number * Tally.DAY)
+                                    .add(day)));
         }
     }
 

@@ -70,12 +70,11 @@ final class Reports {
     /** Where all may have expired, nobody may take that for a success. */
     private static boolean isSomethingKept(Tally tally, Expiry expiry) {
         AtomicBoolean kept = new AtomicBoolean();
-        tally.forEach(
-                (name, days) -> {
-                    if (!days.isEmpty() && !expiry.touches(name, days.lastKey())) {
-                        kept.set(true);
-                    }
-                });
+        tally.forEach((name, days) -> {
+            if (!days.isEmpty() && !expiry.touches(name, days.lastKey())) {
+                kept.set(true);
+            }
+        });
         return kept.get();
     }
 
@@ -90,11 +89,9 @@ final class Reports {
         // The day on which a policy begins has expired in part, and only a refusal tells of that.
         int margin = refused ? 0 : 1;
         boolean fewer =
-                differences.removeIf(
-                        day ->
-                                missingValues(day) > 0
-                                        && expiry.touches(
-                                                day.name(), day.day().toEpochDay() + margin));
+                differences.removeIf(day ->
+                        missingValues(day) > 0
+                                && expiry.touches(day.name(), day.day().toEpochDay() + margin));
         return refused || fewer;
     }
 }

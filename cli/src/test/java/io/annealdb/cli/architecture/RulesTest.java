@@ -77,12 +77,11 @@ class RulesTest {
     @Test
     void everyRuleNamesTestsAndTheseExist() {
         assertThat(RULES).hasSizeGreaterThan(20);
-        RULES.forEach(
-                (rule, text) -> {
-                    TreeSet<String> tests = new TreeSet<>();
-                    TEST.matcher(text).results().forEach(found -> tests.add(found.group(1)));
-                    assertThat(tests).as("tests of " + rule).isNotEmpty().allMatch(this::exists);
-                });
+        RULES.forEach((rule, text) -> {
+            TreeSet<String> tests = new TreeSet<>();
+            TEST.matcher(text).results().forEach(found -> tests.add(found.group(1)));
+            assertThat(tests).as("tests of " + rule).isNotEmpty().allMatch(this::exists);
+        });
     }
 
     /** A name may begin with packages, where several classes have it. */

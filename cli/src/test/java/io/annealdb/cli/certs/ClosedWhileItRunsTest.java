@@ -147,11 +147,10 @@ class ClosedWhileItRunsTest {
         Instant end = context.clock().instant().plus(LOOKS);
         int before = written.get();
         await().atMost(Duration.ofMinutes(2))
-                .until(
-                        () ->
-                                !failures.isEmpty()
-                                        || context.clock().instant().isAfter(end)
-                                                && written.get() > before + WEEKS);
+                .until(() ->
+                        !failures.isEmpty()
+                                || context.clock().instant().isAfter(end)
+                                        && written.get() > before + WEEKS);
     }
 
     /** Returns when no write is under way through another node. */
@@ -167,16 +166,15 @@ class ClosedWhileItRunsTest {
                 plan.metas().stream().map(meta -> HostPort.parse(meta.address())).toList();
         await().atMost(Duration.ofMinutes(2))
                 .ignoreExceptions()
-                .until(
-                        () -> {
-                            try (ClusterConnection connection =
-                                    ClusterConnection.throughMeta(
-                                            context, new Caller(certificates, ""), metas)) {
-                                return connection.view().data().size() == plan.datas().size()
-                                        && connection.view().data().values().stream()
-                                                .flatMap(node -> node.getHintsList().stream())
-                                                .allMatch(queue -> queue.getBytes() == 0);
-                            }
-                        });
+                .until(() -> {
+                    try (ClusterConnection connection =
+                            ClusterConnection.throughMeta(
+                                    context, new Caller(certificates, ""), metas)) {
+                        return connection.view().data().size() == plan.datas().size()
+                                && connection.view().data().values().stream()
+                                        .flatMap(node -> node.getHintsList().stream())
+                                        .allMatch(queue -> queue.getBytes() == 0);
+                    }
+                });
     }
 }

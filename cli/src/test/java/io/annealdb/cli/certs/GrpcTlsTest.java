@@ -111,28 +111,25 @@ class GrpcTlsTest {
 
     @Test
     void anotherClusterIsRefusedByTheCaller() {
-        assertThatThrownBy(
-                        () ->
-                                call(
-                                        Optional.of(others.node(TlsMode.ONLY)),
-                                        Optional.of(ours.node(TlsMode.ONLY))))
+        assertThatThrownBy(() ->
+                        call(
+                                Optional.of(others.node(TlsMode.ONLY)),
+                                Optional.of(ours.node(TlsMode.ONLY))))
                 .hasMessageContaining("CN=node is signed by CN=AnnealDB cluster")
                 .hasMessageContaining("no authority in " + dir.resolve("others"));
     }
 
     @Test
     void anExpiredCertificateIsRefusedByEitherSide() {
-        assertThatThrownBy(
-                        () ->
-                                call(
-                                        Optional.of(ours.node(TlsMode.ONLY)),
-                                        Optional.of(ours.expired(TlsMode.ONLY))))
+        assertThatThrownBy(() ->
+                        call(
+                                Optional.of(ours.node(TlsMode.ONLY)),
+                                Optional.of(ours.expired(TlsMode.ONLY))))
                 .hasMessageContaining("CN=expired has expired at");
-        assertThatThrownBy(
-                        () ->
-                                call(
-                                        Optional.of(ours.expired(TlsMode.ONLY)),
-                                        Optional.of(ours.node(TlsMode.ONLY))))
+        assertThatThrownBy(() ->
+                        call(
+                                Optional.of(ours.expired(TlsMode.ONLY)),
+                                Optional.of(ours.node(TlsMode.ONLY))))
                 .hasMessageContaining("refuses this one's certificate");
     }
 

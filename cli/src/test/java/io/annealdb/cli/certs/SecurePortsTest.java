@@ -200,13 +200,12 @@ class SecurePortsTest {
                         new Caller(cluster.closed().certificates(), ""),
                         List.of(meta))) {
             await().atMost(Duration.ofSeconds(60))
-                    .until(
-                            () ->
-                                    connection.view().data().values().stream()
-                                                    .flatMap(node -> node.getPeersList().stream())
-                                                    .filter(PeerProto::getLive)
-                                                    .count()
-                                            == 2);
+                    .until(() ->
+                            connection.view().data().values().stream()
+                                            .flatMap(node -> node.getPeersList().stream())
+                                            .filter(PeerProto::getLive)
+                                            .count()
+                                    == 2);
         }
     }
 }

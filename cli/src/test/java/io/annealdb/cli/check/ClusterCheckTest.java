@@ -88,12 +88,11 @@ class ClusterCheckTest {
                             ShardRoot.untold(largeAndWritten ? writes.incrementAndGet() : id)
                                     .encode());
             request.getShardIdsList()
-                    .forEach(
-                            shard ->
-                                    reply.addRootsBuilder()
-                                            .setShardId(shard)
-                                            .setRoot(root)
-                                            .setBytes(largeAndWritten ? 1 << 30 : 0));
+                    .forEach(shard ->
+                            reply.addRootsBuilder()
+                                    .setShardId(shard)
+                                    .setRoot(root)
+                                    .setBytes(largeAndWritten ? 1 << 30 : 0));
             out.onNext(reply.build());
             out.onCompleted();
         }

@@ -77,18 +77,17 @@ class BackgroundCostBenchIT {
                 }
             }
             System.out.printf("%,.0f shards checked a second%n", checked / ROUNDS);
-            percents.forEach(
-                    (node, of) ->
-                            System.out.printf(
-                                    "%s: checks of %d shards every %d s take %.3f %% of a core"
-                                            + " (median of %s)%n",
-                                    node,
-                                    SHARDS,
-                                    SECONDS_BETWEEN_CHECKS,
-                                    of.stream().sorted().toList().get(ROUNDS / 2),
-                                    of.stream()
-                                            .map(each -> String.format("%.3f", each))
-                                            .collect(Collectors.joining(", "))));
+            percents.forEach((node, of) ->
+                    System.out.printf(
+                            "%s: checks of %d shards every %d s take %.3f %% of a core"
+                                    + " (median of %s)%n",
+                            node,
+                            SHARDS,
+                            SECONDS_BETWEEN_CHECKS,
+                            of.stream().sorted().toList().get(ROUNDS / 2),
+                            of.stream()
+                                    .map(each -> String.format("%.3f", each))
+                                    .collect(Collectors.joining(", "))));
         }
     }
 

@@ -59,11 +59,10 @@ class ForegroundBenchIT {
                 Waiting.until("hints are delivered", cluster::hintsDelivered);
                 Load alone = load(cluster, capacity / 2);
                 Future<CommandLineRun> repair =
-                        operator.submit(
-                                () ->
-                                        cluster.run(
-                                                "repair", "start", "--db", "lost", "--rate",
-                                                "20MB/s", "--wait", "-o", "json"));
+                        operator.submit(() ->
+                                cluster.run(
+                                        "repair", "start", "--db", "lost", "--rate", "20MB/s",
+                                        "--wait", "-o", "json"));
                 Load beside = load(cluster, capacity / 2);
                 boolean throughout = !repair.isDone();
                 CommandLineRun outcome = repair.get();

@@ -90,11 +90,10 @@ final class Ledger {
      */
     void assertHeldBy(String who, DevCluster.Reply reply) {
         Map<String, SortedMap<Long, Long>> held = read(reply);
-        acknowledged.forEach(
-                (series, points) ->
-                        assertThat(held.getOrDefault(series, new TreeMap<>()))
-                                .as(who + " holds series " + series)
-                                .containsAllEntriesOf(points));
+        acknowledged.forEach((series, points) ->
+                assertThat(held.getOrDefault(series, new TreeMap<>()))
+                        .as(who + " holds series " + series)
+                        .containsAllEntriesOf(points));
     }
 
     /** The three owners are equal, and each holds the ledger, no more and no less. */

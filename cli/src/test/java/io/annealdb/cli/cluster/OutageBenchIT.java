@@ -62,10 +62,8 @@ class OutageBenchIT {
         for (int end = round + rounds; round < end; round++) {
             IntStream.range(0, AGENTS)
                     .parallel()
-                    .forEach(
-                            agent ->
-                                    cluster.mustWrite(
-                                            1, "fleet", consistency, lines(agent, round)));
+                    .forEach(agent ->
+                            cluster.mustWrite(1, "fleet", consistency, lines(agent, round)));
         }
     }
 

@@ -93,12 +93,11 @@ class OwnersMoveIT {
     private List<String> owners() {
         List<String> owners = new ArrayList<>();
         shard().get("owners")
-                .forEach(
-                        owner -> {
-                            if (owner.get("state").asText().equals("serving")) {
-                                owners.add(owner.get("node").asText());
-                            }
-                        });
+                .forEach(owner -> {
+                    if (owner.get("state").asText().equals("serving")) {
+                        owners.add(owner.get("node").asText());
+                    }
+                });
         return owners;
     }
 

@@ -124,11 +124,10 @@ class SmallHeapIT {
             String statement = "SELECT * FROM m LIMIT 2 OFFSET 9990";
             List<CompletableFuture<DevCluster.Reply>> replies =
                     IntStream.range(0, 8)
-                            .mapToObj(
-                                    any ->
-                                            CompletableFuture.supplyAsync(
-                                                    () -> cluster.query(1, "d", statement),
-                                                    task -> new Thread(task).start()))
+                            .mapToObj(any ->
+                                    CompletableFuture.supplyAsync(
+                                            () -> cluster.query(1, "d", statement),
+                                            task -> new Thread(task).start()))
                             .toList();
             for (CompletableFuture<DevCluster.Reply> reply : replies) {
                 assertThat(reply.join().json().at("/results/0/series/0/values"))

@@ -86,11 +86,8 @@ class WritersBenchIT {
         for (int writer = 0; writer < WRITERS; writer++) {
             int node = 1 + writer % NODES;
             List<String> bodies = bodies(load, writer);
-            writers.add(
-                    () ->
-                            bodies.stream()
-                                    .map(body -> cluster.write(node, "d", "quorum", body))
-                                    .toList());
+            writers.add(() ->
+                    bodies.stream().map(body -> cluster.write(node, "d", "quorum", body)).toList());
         }
         return writers;
     }

@@ -75,13 +75,12 @@ class CompletionTest {
             }
         }
         command.getSubcommands()
-                .forEach(
-                        (name, below) -> {
-                            if (!below.getCommandSpec().usageMessage().hidden()) {
-                                assertThat(part).as("anneal%s %s", words, name).contains(name);
-                                assertKnown(shell, script, words + " " + name, below);
-                            }
-                        });
+                .forEach((name, below) -> {
+                    if (!below.getCommandSpec().usageMessage().hidden()) {
+                        assertThat(part).as("anneal%s %s", words, name).contains(name);
+                        assertKnown(shell, script, words + " " + name, below);
+                    }
+                });
     }
 
     /** What a script says of one command. */

@@ -84,13 +84,12 @@ class WatchOptionTest {
 
     @Test
     void whatWillNotPassEndsIt() {
-        assertThatThrownBy(
-                        () ->
-                                run(
-                                        List.of("r-1", "--watch"),
-                                        () -> {
-                                            throw CommandFailure.failed("no such repair");
-                                        }))
+        assertThatThrownBy(() ->
+                        run(
+                                List.of("r-1", "--watch"),
+                                () -> {
+                                    throw CommandFailure.failed("no such repair");
+                                }))
                 .hasMessage("no such repair");
     }
 

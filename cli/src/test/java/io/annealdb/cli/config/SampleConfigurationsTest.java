@@ -25,16 +25,11 @@ class SampleConfigurationsTest {
     void everyMetaNodesFileIsOne() throws IOException {
         assertThat(files("meta"))
                 .isNotEmpty()
-                .allSatisfy(
-                        file ->
-                                assertThatCode(
-                                                () ->
-                                                        onItsHost(
-                                                                        ConfigFile.read(
-                                                                                file,
-                                                                                MetaSettings.KEYS))
-                                                                .as(MetaSettings::of))
-                                        .doesNotThrowAnyException());
+                .allSatisfy(file ->
+                        assertThatCode(() ->
+                                        onItsHost(ConfigFile.read(file, MetaSettings.KEYS))
+                                                .as(MetaSettings::of))
+                                .doesNotThrowAnyException());
     }
 
     /** A file without a name is read where the host is called like one of the peers. */
@@ -49,13 +44,11 @@ class SampleConfigurationsTest {
     void everyDataNodesFileIsOne() throws IOException {
         assertThat(files("data"))
                 .isNotEmpty()
-                .allSatisfy(
-                        file ->
-                                assertThatCode(
-                                                () ->
-                                                        ConfigFile.read(file, DataNodeKeys.ALL)
-                                                                .as(DataNodeConfig::of))
-                                        .doesNotThrowAnyException());
+                .allSatisfy(file ->
+                        assertThatCode(() ->
+                                        ConfigFile.read(file, DataNodeKeys.ALL)
+                                                .as(DataNodeConfig::of))
+                                .doesNotThrowAnyException());
     }
 
     /** What stands after --set in manifests, such as {@code node.name=$(POD_NAME)}. */

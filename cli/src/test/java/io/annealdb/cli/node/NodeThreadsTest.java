@@ -28,13 +28,12 @@ class NodeThreadsTest {
 
     @Test
     void whyANodeDidNotStartIsSaidAsItIs() {
-        assertThatThrownBy(
-                        () ->
-                                NodeThreads.start(
-                                        "data-1",
-                                        () -> {
-                                            throw new IOException("port taken");
-                                        }))
+        assertThatThrownBy(() ->
+                        NodeThreads.start(
+                                "data-1",
+                                () -> {
+                                    throw new IOException("port taken");
+                                }))
                 .isInstanceOf(IOException.class)
                 .hasMessage("port taken");
     }

@@ -27,14 +27,9 @@ class HopBarsTest {
         assertThat(screen.lines())
                 .hasSize(3)
                 .anySatisfy(line -> assertThat(line).contains("r-1 running", "shard 2", "2 of 3"))
-                .anySatisfy(
-                        line ->
-                                assertThat(line)
-                                        .contains(
-                                                "data-1 → data-2",
-                                                "█████·",
-                                                "streaming",
-                                                "30 points"))
+                .anySatisfy(line ->
+                        assertThat(line)
+                                .contains("data-1 → data-2", "█████·", "streaming", "30 points"))
                 .allSatisfy(line -> assertThat(line.length()).isLessThanOrEqualTo(80));
     }
 

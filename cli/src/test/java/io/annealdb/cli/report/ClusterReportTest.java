@@ -72,11 +72,10 @@ class ClusterReportTest {
         }
         assertThat(problems(cluster))
                 .anySatisfy(problem -> assertThat(problem).startsWith("data-2 has lost copies"))
-                .anySatisfy(
-                        problem ->
-                                assertThat(problem)
-                                        .startsWith("data-3 has damaged files")
-                                        .contains("look at the disk"));
+                .anySatisfy(problem ->
+                        assertThat(problem)
+                                .startsWith("data-3 has damaged files")
+                                .contains("look at the disk"));
         assertThat(report(cluster).status().nodes())
                 .extracting(NodeReport::copiesToRepair)
                 .containsExactly(null, 1, 1);
@@ -134,14 +133,13 @@ class ClusterReportTest {
         ClusterReport found = report(differing().promised(shard, 160_000));
         assertThat(found.shards().get(0).health()).isEqualTo("diverged");
         assertThat(found.problems())
-                .anySatisfy(
-                        problem -> {
-                            assertThat(problem.text())
-                                    .contains("Owners differ in shard " + shard)
-                                    .contains("data-2 holds something else than most");
-                            assertThat(problem.command())
-                                    .isEqualTo("anneal repair start --shard " + shard + " --wait");
-                        });
+                .anySatisfy(problem -> {
+                    assertThat(problem.text())
+                            .contains("Owners differ in shard " + shard)
+                            .contains("data-2 holds something else than most");
+                    assertThat(problem.command())
+                            .isEqualTo("anneal repair start --shard " + shard + " --wait");
+                });
     }
 
     @Test

@@ -15,11 +15,9 @@ final class AcknowledgedHolds implements Invariant {
         SortedMap<Place, FieldValue> shown = new TreeMap<>();
         cluster.shards().stream()
                 .filter(place -> place.database().name().equals(SimulatedCluster.DATABASE))
-                .forEach(
-                        place ->
-                                shown.putAll(
-                                        Contents.of(
-                                                cluster.owners(place).get(0), place.shard().id())));
+                .forEach(place ->
+                        shown.putAll(
+                                Contents.of(cluster.owners(place).get(0), place.shard().id())));
         return wrong(cluster, shown);
     }
 

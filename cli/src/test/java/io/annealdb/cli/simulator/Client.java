@@ -153,16 +153,13 @@ final class Client {
 
     private static Rows rows(SortedMap<Place, FieldValue> values) {
         Map<SeriesKey, Map<Long, Map<String, FieldValue>>> points = new LinkedHashMap<>();
-        values.forEach(
-                (place, value) ->
-                        points.computeIfAbsent(place.series(), key -> new TreeMap<>())
-                                .computeIfAbsent(place.time(), time -> new TreeMap<>())
-                                .put(place.field(), value));
+        values.forEach((place, value) ->
+                points.computeIfAbsent(place.series(), key -> new TreeMap<>())
+                        .computeIfAbsent(place.time(), time -> new TreeMap<>())
+                        .put(place.field(), value));
         Rows.Builder rows = Rows.builder();
-        points.forEach(
-                (series, byTime) ->
-                        byTime.forEach(
-                                (time, fields) -> rows.add(series, time, Stamp.NONE, fields)));
+        points.forEach((series, byTime) ->
+                byTime.forEach((time, fields) -> rows.add(series, time, Stamp.NONE, fields)));
         return rows.build();
     }
 

@@ -150,12 +150,11 @@ final class Copies {
     Inventory inventory(NodeId node) {
         Set<Held> all = new HashSet<>();
         everything()
-                .forEach(
-                        held -> {
-                            if (held.nodes.contains(node)) {
-                                all.add(held);
-                            }
-                        });
+                .forEach(held -> {
+                    if (held.nodes.contains(node)) {
+                        all.add(held);
+                    }
+                });
         return new Inventory(all);
     }
 
@@ -163,14 +162,13 @@ final class Copies {
     void putBack(NodeId node, Inventory then) {
         changed.add(node);
         everything()
-                .forEach(
-                        held -> {
-                            if (then.held().contains(held)) {
-                                held.nodes.add(node);
-                            } else {
-                                held.nodes.remove(node);
-                            }
-                        });
+                .forEach(held -> {
+                    if (then.held().contains(held)) {
+                        held.nodes.add(node);
+                    } else {
+                        held.nodes.remove(node);
+                    }
+                });
     }
 
     private Set<Held> everything() {

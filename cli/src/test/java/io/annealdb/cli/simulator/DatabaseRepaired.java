@@ -14,14 +14,12 @@ final class DatabaseRepaired implements Strike {
                 cluster.shards().stream().map(place -> new RingWatch(cluster, place)).toList();
         cluster.repair
                 .start(SimulatedCluster.DATABASE, storm.batches.generator().nextLong())
-                .ifPresent(
-                        job -> {
-                            storm.world.struck(Fault.DATABASE_REPAIRED, "r-" + job);
-                            storm.runJob(job);
-                            cluster.image()
-                                    .repair(job)
-                                    .ifPresent(
-                                            after -> watches.forEach(watch -> watch.judge(after)));
-                        });
+                .ifPresent(job -> {
+                    storm.world.struck(Fault.DATABASE_REPAIRED, "r-" + job);
+                    storm.runJob(job);
+                    cluster.image()
+                            .repair(job)
+                            .ifPresent(after -> watches.forEach(watch -> watch.judge(after)));
+                });
     }
 }

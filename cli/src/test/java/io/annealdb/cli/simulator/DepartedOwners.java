@@ -33,12 +33,11 @@ final class DepartedOwners {
 
     /** To be called with each image. */
     void changed(ClusterImage image) {
-        before.forEach(
-                (shard, owners) ->
-                        image.shard(shard)
-                                .map(ShardPlace::shard)
-                                .filter(now -> !now.owners().equals(owners))
-                                .ifPresent(now -> changed(image, owners, now)));
+        before.forEach((shard, owners) ->
+                image.shard(shard)
+                        .map(ShardPlace::shard)
+                        .filter(now -> !now.owners().equals(owners))
+                        .ifPresent(now -> changed(image, owners, now)));
         Map<ShardId, List<Owner>> owners = new TreeMap<>(before); // what was dropped may come back
         image.shards().forEach(place -> owners.put(place.shard().id(), place.shard().owners()));
         before = owners;

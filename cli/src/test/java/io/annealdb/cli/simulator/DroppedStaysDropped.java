@@ -40,11 +40,10 @@ final class DroppedStaysDropped implements Invariant {
     private static Optional<String> pointsBack(SimulatedCluster cluster, ShardPlace place) {
         return cluster.world.faults.contains(Fault.DATABASE_DROPPED)
                 ? cluster.owners(place).stream()
-                        .flatMap(
-                                owner ->
-                                        Contents.of(owner, place.shard().id()).values().stream()
-                                                .filter(DroppedStaysDropped::isOld)
-                                                .map(value -> owner + " shows " + value))
+                        .flatMap(owner ->
+                                Contents.of(owner, place.shard().id()).values().stream()
+                                        .filter(DroppedStaysDropped::isOld)
+                                        .map(value -> owner + " shows " + value))
                         .findFirst()
                         .map(what -> what + " in shard " + place.shard().id() + ", made later")
                 : Optional.empty();

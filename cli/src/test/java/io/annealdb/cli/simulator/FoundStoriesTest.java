@@ -57,10 +57,9 @@ class FoundStoriesTest {
         new Client(world, cluster.ledger, Plot.GENTLE).write(refuses, Consistency.ONE);
         world.events.pass(Duration.ofSeconds(1));
         assertThat(cluster.shards())
-                .anySatisfy(
-                        place ->
-                                assertThat(place.shard().ownerNodes())
-                                        .containsExactly(new NodeId(1), new NodeId(2)));
+                .anySatisfy(place ->
+                        assertThat(place.shard().ownerNodes())
+                                .containsExactly(new NodeId(1), new NodeId(2)));
 
         world.weather.cut(2, 3);
         refuses.fillDisk(0);
@@ -102,10 +101,9 @@ class FoundStoriesTest {
         }
         world.events.pass(Duration.ofSeconds(3));
         assertThat(cluster.shards())
-                .anySatisfy(
-                        place ->
-                                assertThat(place.shard().ownerNodes())
-                                        .containsExactly(new NodeId(1), new NodeId(3)));
+                .anySatisfy(place ->
+                        assertThat(place.shard().ownerNodes())
+                                .containsExactly(new NodeId(1), new NodeId(3)));
         SimulatedNode full = cluster.nodes.get(new NodeId(1));
         full.fillDisk(0);
         CompletableFuture<DeleteOutcome> deleted =

@@ -77,12 +77,11 @@ final class Ledger {
                 }
             }
         } else {
-            touching.forEach(
-                    (place, before) -> {
-                        if (operation.touches(place)) {
-                            before.add(operation);
-                        }
-                    });
+            touching.forEach((place, before) -> {
+                if (operation.touches(place)) {
+                    before.add(operation);
+                }
+            });
         }
     }
 
@@ -193,10 +192,8 @@ final class Ledger {
         double number = number(value);
         return touching.stream()
                         .filter(each -> each instanceof Operation.Write)
-                        .anyMatch(
-                                each ->
-                                        number(((Operation.Write) each).values.get(place))
-                                                == number)
+                        .anyMatch(each ->
+                                number(((Operation.Write) each).values.get(place)) == number)
                 ? Optional.empty()
                 : Optional.of(place + " shows " + value + ", which nobody wrote there");
     }
@@ -222,21 +219,19 @@ final class Ledger {
         }
         return touching.stream()
                 .filter(later -> later != writer && binds.test(later))
-                .filter(
-                        later ->
-                                mustWin(later, writer, home)
-                                        || above(later, writer, place, home).orElse(false))
+                .filter(later ->
+                        mustWin(later, writer, home)
+                                || above(later, writer, place, home).orElse(false))
                 .findFirst()
-                .map(
-                        later ->
-                                "%s shows %s of %s (%s) in spite of %s (%s)"
-                                        .formatted(
-                                                place,
-                                                value,
-                                                writer,
-                                                copies.whereabouts(writer, place, home.shard()),
-                                                later,
-                                                copies.whereabouts(later, place, home.shard())));
+                .map(later ->
+                        "%s shows %s of %s (%s) in spite of %s (%s)"
+                                .formatted(
+                                        place,
+                                        value,
+                                        writer,
+                                        copies.whereabouts(writer, place, home.shard()),
+                                        later,
+                                        copies.whereabouts(later, place, home.shard())));
     }
 
     private Optional<String> wronglyEmpty(
@@ -267,10 +262,9 @@ final class Ledger {
 
     private boolean mayHide(Operation deletion, List<Operation> writes, Place place, Home home) {
         return writes.stream()
-                .noneMatch(
-                        write ->
-                                mustWin(write, deletion, home)
-                                        || !above(deletion, write, place, home).orElse(true));
+                .noneMatch(write ->
+                        mustWin(write, deletion, home)
+                                || !above(deletion, write, place, home).orElse(true));
     }
 
     /** Whether an operation must have come to something, and a copy of that must be there still. */
@@ -284,11 +278,10 @@ final class Ledger {
     /** Whether a hint of it was on a disk that is now what it was before. */
     private boolean forgottenByItsCoordinator(Operation operation) {
         return returns.stream()
-                .anyMatch(
-                        each ->
-                                each.node().equals(operation.coordinator)
-                                        && operation.acknowledged() > each.then()
-                                        && operation.invoked < each.now());
+                .anyMatch(each ->
+                        each.node().equals(operation.coordinator)
+                                && operation.acknowledged() > each.then()
+                                && operation.invoked < each.now());
     }
 
     /** Whether the one has the higher stamp; empty if one of them was never seen on a disk. */
@@ -314,10 +307,9 @@ final class Ledger {
 
     private boolean returnedBetween(NodeId node, Operation earlier, Operation later) {
         return returns.stream()
-                .anyMatch(
-                        each ->
-                                each.node().equals(node)
-                                        && each.now() > earlier.invoked
-                                        && each.now() < later.acknowledged());
+                .anyMatch(each ->
+                        each.node().equals(node)
+                                && each.now() > earlier.invoked
+                                && each.now() < later.acknowledged());
     }
 }

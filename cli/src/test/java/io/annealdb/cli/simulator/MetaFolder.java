@@ -132,13 +132,12 @@ final class MetaFolder {
         return cluster.nodes.values().stream()
                 .filter(node -> node.toString().equals(address.host()))
                 .findFirst()
-                .flatMap(
-                        node -> {
-                            if (node.up() && !node.frozen()) {
-                                return Optional.of(node.parts().image());
-                            }
-                            return world.weather.stormy() ? Optional.empty() : keptOnDisk(node);
-                        });
+                .flatMap(node -> {
+                    if (node.up() && !node.frozen()) {
+                        return Optional.of(node.parts().image());
+                    }
+                    return world.weather.stormy() ? Optional.empty() : keptOnDisk(node);
+                });
     }
 
     private void checkRefuses() {

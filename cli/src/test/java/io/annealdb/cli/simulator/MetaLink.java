@@ -125,13 +125,12 @@ final class MetaLink implements MetaService {
                 broken("the line is cut");
                 return;
             }
-            life.execute(
-                    () -> {
-                        if (!over && image.version() > told) {
-                            told = image.version();
-                            listener.accept(image);
-                        }
-                    });
+            life.execute(() -> {
+                if (!over && image.version() > told) {
+                    told = image.version();
+                    listener.accept(image);
+                }
+            });
         }
 
         private void broken(String why) {

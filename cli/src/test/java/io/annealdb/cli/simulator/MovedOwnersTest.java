@@ -208,10 +208,9 @@ class MovedOwnersTest {
         pass(1);
         assertThat(outcomes)
                 .hasSize(3)
-                .allSatisfy(
-                        outcome ->
-                                assertThat(outcome.join())
-                                        .isEqualTo(new WriteOutcome.Written(List.of(), 0)));
+                .allSatisfy(outcome ->
+                        assertThat(outcome.join())
+                                .isEqualTo(new WriteOutcome.Written(List.of(), 0)));
         settles();
         assertThat(Contents.ifWhole(comes, shard)).hasSize(written);
     }

@@ -27,16 +27,12 @@ final class NodeDrained implements Strike {
         cluster.repair
                 .drain(drain)
                 .filter(job -> job != 0)
-                .ifPresent(
-                        job -> {
-                            storm.world.struck(
-                                    Fault.NODE_DRAINED, node + ", " + owned.size() + " shards");
-                            owned.forEach(
-                                    place ->
-                                            cluster.ledger.forgot(
-                                                    place.shard().id())); // S3 counts owners
-                            storm.runJob(job);
-                        });
+                .ifPresent(job -> {
+                    storm.world.struck(Fault.NODE_DRAINED, node + ", " + owned.size() + " shards");
+                    owned.forEach(
+                            place -> cluster.ledger.forgot(place.shard().id())); // S3 counts owners
+                    storm.runJob(job);
+                });
     }
 
     private static void stop(SimulatedNode node, Storm storm) {

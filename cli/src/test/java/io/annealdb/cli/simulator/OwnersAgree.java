@@ -36,13 +36,11 @@ final class OwnersAgree implements Invariant {
     @Override
     public Optional<String> broken(SimulatedCluster cluster) {
         return cluster.shards().stream()
-                .map(
-                        place ->
-                                broken(
-                                        place,
-                                        cluster.owners(place),
-                                        byHintsAlone
-                                                && cluster.copies.begunLate(place.shard().id())))
+                .map(place ->
+                        broken(
+                                place,
+                                cluster.owners(place),
+                                byHintsAlone && cluster.copies.begunLate(place.shard().id())))
                 .filter(Objects::nonNull)
                 .findFirst();
     }
@@ -80,11 +78,10 @@ final class OwnersAgree implements Invariant {
      */
     private static Set<Map.Entry<Place, FieldValue>> shown(SimulatedNode owner, ShardId shard) {
         SortedMap<Place, FieldValue> shown = Contents.of(owner, shard);
-        shown.replaceAll(
-                (place, value) ->
-                        place.takesAllTypes() && value instanceof FieldValue.IntegerValue whole
-                                ? new FieldValue.FloatValue(whole.value())
-                                : value);
+        shown.replaceAll((place, value) ->
+                place.takesAllTypes() && value instanceof FieldValue.IntegerValue whole
+                        ? new FieldValue.FloatValue(whole.value())
+                        : value);
         return shown.entrySet();
     }
 

@@ -33,12 +33,11 @@ final class OwnersChange implements Strike {
         storm.cluster
                 .repair
                 .move(place.shard().id(), from, to, storm.chance.generator().nextLong())
-                .ifPresent(
-                        job -> {
-                            String what = "shard " + place.shard().id() + " from " + from;
-                            storm.world.struck(Fault.OWNERS_CHANGED, what + " to " + to);
-                            storm.cluster.ledger.forgot(place.shard().id()); // S3 counts owners
-                            storm.runJob(job);
-                        });
+                .ifPresent(job -> {
+                    String what = "shard " + place.shard().id() + " from " + from;
+                    storm.world.struck(Fault.OWNERS_CHANGED, what + " to " + to);
+                    storm.cluster.ledger.forgot(place.shard().id()); // S3 counts owners
+                    storm.runJob(job);
+                });
     }
 }

@@ -106,10 +106,9 @@ final class Reader {
                 Optional<FieldValue> value = Optional.ofNullable(shown.get(place));
                 cluster.ledger
                         .wrong(place, home.get(), value, surely)
-                        .ifPresent(
-                                wrong -> {
-                                    throw new BrokenInvariant(who + ": " + wrong);
-                                });
+                        .ifPresent(wrong -> {
+                            throw new BrokenInvariant(who + ": " + wrong);
+                        });
             }
         }
     }

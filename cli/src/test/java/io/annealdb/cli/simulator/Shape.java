@@ -64,12 +64,11 @@ record Shape(
         boolean farAhead = apart && chance.in(0.35);
         List<Duration> ahead =
                 IntStream.range(0, nodes)
-                        .mapToObj(
-                                node -> {
-                                    int seconds = farAhead && node == 0 ? 75 : 0;
-                                    int millis = apart ? chance.between(-10_000, 10_000) : 0;
-                                    return Duration.ofSeconds(seconds).plusMillis(millis);
-                                })
+                        .mapToObj(node -> {
+                            int seconds = farAhead && node == 0 ? 75 : 0;
+                            int millis = apart ? chance.between(-10_000, 10_000) : 0;
+                            return Duration.ofSeconds(seconds).plusMillis(millis);
+                        })
                         .toList();
         return new Shape(copies, hints, hintBytesMax, ahead, apart ? 5_000 : 0);
     }

@@ -110,13 +110,12 @@ final class SimulatedBackground implements BackgroundJobs {
         }
         calmSince = now.isBefore(calmSince) ? now : calmSince;
         counts.promises()
-                .forEach(
-                        (shard, latest) -> {
-                            if (latest.isAfter(calmSince) && now.isAfter(latest)) {
-                                throw new BrokenInvariant(
-                                        "shard %s was to be equal by %s".formatted(shard, latest));
-                            }
-                        });
+                .forEach((shard, latest) -> {
+                    if (latest.isAfter(calmSince) && now.isAfter(latest)) {
+                        throw new BrokenInvariant(
+                                "shard %s was to be equal by %s".formatted(shard, latest));
+                    }
+                });
     }
 
     private ClusterImage image() {

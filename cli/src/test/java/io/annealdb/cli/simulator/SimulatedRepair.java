@@ -208,12 +208,11 @@ final class SimulatedRepair implements Owners, ShardOwners, JobJournal {
                     .shard(shard.shard())
                     .filter(place -> shard.certified() && !before.contains(shard.shard()))
                     .filter(place -> !heard.containsAll(place.shard().ownerNodes()))
-                    .ifPresent(
-                            place -> {
-                                throw new BrokenInvariant(
-                                        "O4: %s has certified shard %s without all owners"
-                                                .formatted(job.name(), shard.shard()));
-                            });
+                    .ifPresent(place -> {
+                        throw new BrokenInvariant(
+                                "O4: %s has certified shard %s without all owners"
+                                        .formatted(job.name(), shard.shard()));
+                    });
         }
     }
 
@@ -414,13 +413,12 @@ final class SimulatedRepair implements Owners, ShardOwners, JobJournal {
     @Override
     public Optional<OwnerSet> ownersOf(ShardId shard) {
         return image().ownersOf(shard)
-                .map(
-                        set ->
-                                new OwnerSet(
-                                        set.epoch(),
-                                        sabotage.owners(set.owners(), id -> nodes.get(id).up()),
-                                        set.coming(),
-                                        set.leaving()));
+                .map(set ->
+                        new OwnerSet(
+                                set.epoch(),
+                                sabotage.owners(set.owners(), id -> nodes.get(id).up()),
+                                set.coming(),
+                                set.leaving()));
     }
 
     @Override

@@ -320,10 +320,8 @@ final class Storm {
     List<ShardPlace> losableShards(SimulatedNode node) {
         return cluster.image().shardsOf(node.id()).stream()
                 .filter(place -> !cluster.lostShards.contains(place.shard().id()))
-                .filter(
-                        place ->
-                                place.shard().ownerNodes().stream()
-                                        .noneMatch(cluster.emptied::contains))
+                .filter(place ->
+                        place.shard().ownerNodes().stream().noneMatch(cluster.emptied::contains))
                 .filter(place -> anotherHasIt(node, place))
                 .toList();
     }
@@ -352,11 +350,10 @@ final class Storm {
     void diskLost(SimulatedNode node, Copies.Inventory then, long moment) {
         cluster.image()
                 .shardsOf(node.id())
-                .forEach(
-                        place -> {
-                            cluster.lostShards.add(place.shard().id());
-                            cluster.ledger.forgot(place.shard().id());
-                        });
+                .forEach(place -> {
+                    cluster.lostShards.add(place.shard().id());
+                    cluster.ledger.forgot(place.shard().id());
+                });
         cluster.copies.putBack(node.id(), then);
         cluster.ledger.returned(node.id(), moment);
     }

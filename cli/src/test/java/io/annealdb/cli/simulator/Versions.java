@@ -61,13 +61,12 @@ record Versions(Map<Value, Stamp> stamps) {
     /** The values that another copy lacks, or holds under a lower stamp. */
     Set<Value> lackedBy(Versions other) {
         Set<Value> lacked = new HashSet<>();
-        stamps.forEach(
-                (value, stamp) -> {
-                    Stamp there = other.stamps.getOrDefault(value, Stamp.NONE);
-                    if (there.compareTo(stamp) < 0) {
-                        lacked.add(value);
-                    }
-                });
+        stamps.forEach((value, stamp) -> {
+            Stamp there = other.stamps.getOrDefault(value, Stamp.NONE);
+            if (there.compareTo(stamp) < 0) {
+                lacked.add(value);
+            }
+        });
         return lacked;
     }
 }

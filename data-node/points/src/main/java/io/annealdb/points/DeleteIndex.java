@@ -98,11 +98,8 @@ public final class DeleteIndex {
     private static Optional<List<Name>> names(String tag, TextPattern pattern) {
         return Optional.of(pattern.prefixes())
                 .filter(prefixes -> prefixes.stream().allMatch(Prefix::whole))
-                .map(
-                        prefixes ->
-                                prefixes.stream()
-                                        .map(whole -> new Name(tag, whole.text()))
-                                        .toList());
+                .map(prefixes ->
+                        prefixes.stream().map(whole -> new Name(tag, whole.text())).toList());
     }
 
     private Optional<List<Name>> namesOfEach(SeriesPredicate.Any any) {

@@ -36,11 +36,8 @@ final class KeyPartFilter {
     private static boolean isPlain(String name) {
         return !name.isEmpty()
                 && name.chars()
-                        .allMatch(
-                                each ->
-                                        each > ' '
-                                                && each < Byte.MAX_VALUE
-                                                && ",=\\".indexOf(each) < 0);
+                        .allMatch(each ->
+                                each > ' ' && each < Byte.MAX_VALUE && ",=\\".indexOf(each) < 0);
     }
 
     /** An escaped comma ends a part too: no plain name is cut by that. */

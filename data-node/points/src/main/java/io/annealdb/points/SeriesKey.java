@@ -34,19 +34,17 @@ public final class SeriesKey implements Page.Name<SeriesKey> {
 
     public static SeriesKey of(String measurement, Map<String, String> tags) {
         Map<String, String> sorted = new TreeMap<>(SeriesKey::compareBytes);
-        tags.forEach(
-                (key, value) -> {
-                    if (!value.isEmpty()) {
-                        sorted.put(key, value);
-                    }
-                });
+        tags.forEach((key, value) -> {
+            if (!value.isEmpty()) {
+                sorted.put(key, value);
+            }
+        });
         StringBuilder out = new StringBuilder(measurement.length() + 24 * sorted.size());
         escape(measurement, false, out);
-        sorted.forEach(
-                (key, value) -> {
-                    escape(key, true, out.append(','));
-                    escape(value, true, out.append('='));
-                });
+        sorted.forEach((key, value) -> {
+            escape(key, true, out.append(','));
+            escape(value, true, out.append('='));
+        });
         return new SeriesKey(out.toString().getBytes(StandardCharsets.UTF_8));
     }
 

@@ -32,11 +32,10 @@ public record TagValue(String measurement, String key, String value)
     /** The values that a series has of some tags. */
     public static void forEachOf(SeriesKey series, Set<String> keys, Consumer<TagValue> each) {
         series.tags()
-                .forEach(
-                        (key, value) -> {
-                            if (keys.contains(key)) {
-                                each.accept(new TagValue(series.measurement(), key, value));
-                            }
-                        });
+                .forEach((key, value) -> {
+                    if (keys.contains(key)) {
+                        each.accept(new TagValue(series.measurement(), key, value));
+                    }
+                });
     }
 }

@@ -50,13 +50,12 @@ class AppendOnlyTableTest {
         int count = 300_000;
         AtomicInteger added = new AtomicInteger();
         CompletableFuture<Void> writer =
-                CompletableFuture.runAsync(
-                        () -> {
-                            for (int number = 0; number < count; number++) {
-                                table.add(number * 0x9E3779B9, number);
-                                added.set(number + 1);
-                            }
-                        });
+                CompletableFuture.runAsync(() -> {
+                    for (int number = 0; number < count; number++) {
+                        table.add(number * 0x9E3779B9, number);
+                        added.set(number + 1);
+                    }
+                });
         while (!writer.isDone()) {
             int newest = added.get() - 1;
             if (newest >= 0) {

@@ -61,10 +61,8 @@ class DeleteIndexTest {
                 assertThat(index.of(series, 4, 8))
                         .isEqualTo(
                                 deletes.stream()
-                                        .filter(
-                                                delete ->
-                                                        delete.minTime() <= 8
-                                                                && delete.maxTime() >= 4)
+                                        .filter(delete ->
+                                                delete.minTime() <= 8 && delete.maxTime() >= 4)
                                         .filter(delete -> delete.series().matches(series))
                                         .toList());
             }

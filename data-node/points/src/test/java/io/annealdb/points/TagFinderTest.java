@@ -33,11 +33,8 @@ class TagFinderTest {
             int words = round % 2 == 0 ? 7 : WORDS.length;
             String[] asked =
                     IntStream.range(0, random.nextInt(5))
-                            .mapToObj(
-                                    i ->
-                                            random.nextInt(5) == 0
-                                                    ? null
-                                                    : WORDS[random.nextInt(words)])
+                            .mapToObj(i ->
+                                    random.nextInt(5) == 0 ? null : WORDS[random.nextInt(words)])
                             .toArray(String[]::new);
             TagFinder finder = new TagFinder(asked);
             for (int each = 0; each < 20; each++) {

@@ -154,10 +154,8 @@ class DifferentFieldsTest {
 
         assertThat(series).hasSize(200);
         assertThat(series.subList(0, 100))
-                .allMatch(
-                        line ->
-                                line.matches(
-                                        "m(\\d+) \\| time \\S+( \\S+)? \\| \\d \\1.0( null)?"));
+                .allMatch(line ->
+                        line.matches("m(\\d+) \\| time \\S+( \\S+)? \\| \\d \\1.0( null)?"));
         assertThat(series.subList(100, 200)).allMatch(line -> line.endsWith(" 8.0 9.0"));
         assertThat(cluster.allClosed()).isTrue();
         assertThat(cluster.scans()).isLessThanOrEqualTo(2 * cluster.open("db", null, 0, 9).size());

@@ -41,12 +41,8 @@ class EdgeValuesTest {
         cluster.write(
                 "db",
                 IntStream.range(0, 1_000)
-                        .mapToObj(
-                                t ->
-                                        "c v=0.1,w="
-                                                + (t % 2 == 0 ? "1e14" : "100000000000002")
-                                                + " "
-                                                + t)
+                        .mapToObj(t ->
+                                "c v=0.1,w=" + (t % 2 == 0 ? "1e14" : "100000000000002") + " " + t)
                         .toArray(String[]::new));
         cluster.write(
                 "db",

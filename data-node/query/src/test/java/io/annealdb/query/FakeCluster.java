@@ -191,13 +191,12 @@ final class FakeCluster implements ShardCatalog, MetadataCatalog {
             String database, String retentionPolicy, long minTime, long maxTime) {
         List<ShardSource> out = new ArrayList<>();
         policies(database, retentionPolicy)
-                .forEach(
-                        (group, shards) -> {
-                            long start = group * groupNs;
-                            if (start <= maxTime && start + (groupNs - 1) >= minTime) {
-                                shards.forEach(shard -> out.add(shard.open()));
-                            }
-                        });
+                .forEach((group, shards) -> {
+                    long start = group * groupNs;
+                    if (start <= maxTime && start + (groupNs - 1) >= minTime) {
+                        shards.forEach(shard -> out.add(shard.open()));
+                    }
+                });
         return out;
     }
 
@@ -325,30 +324,21 @@ final class FakeCluster implements ShardCatalog, MetadataCatalog {
     @Override
     public List<Group> groups() {
         List<Group> out = new ArrayList<>();
-        databases.forEach(
-                (database, policies) ->
-                        policies.forEach(
-                                (policy, groups) ->
-                                        groups.forEach(
-                                                (group, shards) ->
-                                                        out.add(
-                                                                new Group(
-                                                                        group + 1,
-                                                                        database,
-                                                                        policy,
-                                                                        group * groupNs,
-                                                                        (group + 1) * groupNs,
-                                                                        0,
-                                                                        shards.stream()
-                                                                                .map(
-                                                                                        s ->
-                                                                                                new Shard(
-                                                                                                        s
-                                                                                                                .shard(),
-                                                                                                        List
-                                                                                                                .of(
-                                                                                                                        "1")))
-                                                                                .toList())))));
+        databases.forEach((database, policies) ->
+                policies.forEach((policy, groups) ->
+                        groups.forEach((group, shards) ->
+                                out.add(
+                                        new Group(
+                                                group + 1,
+                                                database,
+                                                policy,
+                                                group * groupNs,
+                                                (group + 1) * groupNs,
+                                                0,
+                                                shards.stream()
+                                                        .map(s ->
+                                                                new Shard(s.shard(), List.of("1")))
+                                                        .toList())))));
         return out;
     }
 }

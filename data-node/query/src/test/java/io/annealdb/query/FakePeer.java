@@ -59,11 +59,10 @@ final class FakePeer {
     private GroupTotals sent(Aggregation what, GroupTotals computed) {
         GroupTotals arrived = new GroupTotals(what, bytes -> {});
         computed.encode(PART_BYTES)
-                .forEachRemaining(
-                        part -> {
-                            sentBytes += part.length;
-                            arrived.merge(GroupTotals.decode(what, part));
-                        });
+                .forEachRemaining(part -> {
+                    sentBytes += part.length;
+                    arrived.merge(GroupTotals.decode(what, part));
+                });
         computed.close();
         return arrived;
     }

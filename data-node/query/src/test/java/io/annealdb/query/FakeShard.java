@@ -158,19 +158,17 @@ final class FakeShard implements ShardSource, ShardContent {
     @Override
     public Map<String, Set<FieldType>> fields(String measurement) {
         Map<String, Set<FieldType>> fields = new TreeMap<>();
-        points.forEach(
-                (key, rows) -> {
-                    if (key.measurement().equals(measurement)) {
-                        rows.values().forEach(row -> note(row, fields));
-                    }
-                });
+        points.forEach((key, rows) -> {
+            if (key.measurement().equals(measurement)) {
+                rows.values().forEach(row -> note(row, fields));
+            }
+        });
         return fields;
     }
 
     private static void note(Map<String, FieldValue> row, Map<String, Set<FieldType>> fields) {
-        row.forEach(
-                (name, value) ->
-                        fields.computeIfAbsent(name, n -> new TreeSet<>()).add(value.type()));
+        row.forEach((name, value) ->
+                fields.computeIfAbsent(name, n -> new TreeSet<>()).add(value.type()));
     }
 
     @Override
@@ -270,10 +268,9 @@ final class FakeShard implements ShardSource, ShardContent {
         checkSize(where);
         SortedMap<String, SortedSet<String>> keys = new TreeMap<>();
         series(where)
-                .forEach(
-                        key ->
-                                keys.computeIfAbsent(key.measurement(), m -> new TreeSet<>())
-                                        .addAll(key.tags().keySet()));
+                .forEach(key ->
+                        keys.computeIfAbsent(key.measurement(), m -> new TreeSet<>())
+                                .addAll(key.tags().keySet()));
         return keys;
     }
 
@@ -282,10 +279,8 @@ final class FakeShard implements ShardSource, ShardContent {
     public Optional<ScanEstimate> estimate(Scan scan, int seriesMax) {
         ScanCost cost = cost(scan.series(), scan.minTime(), scan.maxTime());
         return Optional.of(new ScanEstimate(cost.series(), 0, cost.cachedRows(), cost.cachedRows()))
-                .filter(
-                        estimate ->
-                                (!large || peer.isBusy())
-                                        && series(scan.series()).size() <= seriesMax);
+                .filter(estimate ->
+                        (!large || peer.isBusy()) && series(scan.series()).size() <= seriesMax);
     }
 
     /** From here on it answers no short read. */
@@ -359,14 +354,12 @@ final class FakeShard implements ShardSource, ShardContent {
     @Override
     public NameSource namesBetween(long minTime, long maxTime) {
         FakeShard within = new FakeShard(id, times, runLength);
-        points.forEach(
-                (series, rows) ->
-                        rows.forEach(
-                                (time, fields) -> {
-                                    if (minTime <= time && time <= maxTime) {
-                                        within.put(series, time, fields);
-                                    }
-                                }));
+        points.forEach((series, rows) ->
+                rows.forEach((time, fields) -> {
+                    if (minTime <= time && time <= maxTime) {
+                        within.put(series, time, fields);
+                    }
+                }));
         return within;
     }
 
@@ -380,25 +373,19 @@ final class FakeShard implements ShardSource, ShardContent {
         return (earliest ? times : times.descendingSet())
                 .stream()
                         .limit(3)
-                        .map(
-                                time ->
-                                        earliest
-                                                ? scan.between(scan.minTime(), time)
-                                                : scan.between(time, scan.maxTime()))
-                        .filter(
-                                shorter ->
-                                        suffices.test(
-                                                runs(shorter).stream()
-                                                        .map(
-                                                                run ->
-                                                                        scan.filter()
-                                                                                .map(
-                                                                                        filter ->
-                                                                                                filter.picker()
-                                                                                                        .pick(
-                                                                                                                run))
-                                                                                .orElse(run))
-                                                        .iterator()))
+                        .map(time ->
+                                earliest
+                                        ? scan.between(scan.minTime(), time)
+                                        : scan.between(time, scan.maxTime()))
+                        .filter(shorter ->
+                                suffices.test(
+                                        runs(shorter).stream()
+                                                .map(run ->
+                                                        scan.filter()
+                                                                .map(filter ->
+                                                                        filter.picker().pick(run))
+                                                                .orElse(run))
+                                                .iterator()))
                         .findFirst()
                         .orElse(scan);
     }
@@ -414,14 +401,13 @@ final class FakeShard implements ShardSource, ShardContent {
                         Set<SeriesKey> taken = offerEdges(runs, scan.ascending(), sink);
                         Set<SeriesKey> begun = new HashSet<>();
                         Iterators.filter(runs.iterator(), run -> !taken.contains(run.series()))
-                                .forEachRemaining(
-                                        run -> {
-                                            SeriesSummary summary =
-                                                    FakeStatistics.of(run, begun.add(run.series()));
-                                            if (summary == null || !sink.takes(summary)) {
-                                                sink.take(run);
-                                            }
-                                        });
+                                .forEachRemaining(run -> {
+                                    SeriesSummary summary =
+                                            FakeStatistics.of(run, begun.add(run.series()));
+                                    if (summary == null || !sink.takes(summary)) {
+                                        sink.take(run);
+                                    }
+                                });
                     }
 
                     @Override
@@ -438,12 +424,11 @@ final class FakeShard implements ShardSource, ShardContent {
         }
         boolean comesFirst = ascending == (sink.edge() == RowSink.Edge.FIRST);
         Map<SeriesKey, SeriesColumns> edges = new LinkedHashMap<>();
-        runs.forEach(
-                run ->
-                        edges.merge(
-                                run.series(),
-                                run.rows(new int[] {comesFirst ? 0 : run.size() - 1}, 1),
-                                (earlier, later) -> comesFirst ? earlier : later));
+        runs.forEach(run ->
+                edges.merge(
+                        run.series(),
+                        run.rows(new int[] {comesFirst ? 0 : run.size() - 1}, 1),
+                        (earlier, later) -> comesFirst ? earlier : later));
         edges.values().removeIf(row -> !sink.takesEdge(row));
         return edges.keySet();
     }
@@ -455,11 +440,8 @@ final class FakeShard implements ShardSource, ShardContent {
         long[] times = rows.stream().mapToLong(Map.Entry::getKey).toArray();
         Column[] columns =
                 fields.stream()
-                        .map(
-                                field ->
-                                        column(
-                                                field,
-                                                rows.stream().map(Map.Entry::getValue).toList()))
+                        .map(field ->
+                                column(field, rows.stream().map(Map.Entry::getValue).toList()))
                         .toArray(Column[]::new);
         return new SeriesColumns(key, times, columns);
     }

@@ -39,29 +39,25 @@ final class NaiveSelect {
         points.stream()
                 .filter(p -> p.time >= q.min && p.time <= q.max && q.where.test(p))
                 .sorted(Comparator.comparingLong(Point::time).thenComparing(Point::host))
-                .forEach(
-                        p ->
-                                groups.computeIfAbsent(
-                                                q.byHost ? p.host : "", h -> new ArrayList<>())
-                                        .add(p));
+                .forEach(p ->
+                        groups.computeIfAbsent(q.byHost ? p.host : "", h -> new ArrayList<>())
+                                .add(p));
         List<String> lines = new ArrayList<>();
-        groups.forEach(
-                (host, members) -> {
-                    List<String> rows =
-                            q.function == null ? raw(q, members) : aggregate(q, members);
-                    if (q.limit > 0 && rows.size() > q.limit) {
-                        rows = rows.subList(0, q.limit);
-                    }
-                    if (!rows.isEmpty()) {
-                        String columns = q.function == null ? "f i" : q.function;
-                        lines.add(
-                                (q.byHost ? "m h=" + host : "m")
-                                        + " | time "
-                                        + columns
-                                        + " | "
-                                        + String.join(" | ", rows));
-                    }
-                });
+        groups.forEach((host, members) -> {
+            List<String> rows = q.function == null ? raw(q, members) : aggregate(q, members);
+            if (q.limit > 0 && rows.size() > q.limit) {
+                rows = rows.subList(0, q.limit);
+            }
+            if (!rows.isEmpty()) {
+                String columns = q.function == null ? "f i" : q.function;
+                lines.add(
+                        (q.byHost ? "m h=" + host : "m")
+                                + " | time "
+                                + columns
+                                + " | "
+                                + String.join(" | ", rows));
+            }
+        });
         if (!q.ascending) {
             java.util.Collections.reverse(lines);
         }

@@ -220,11 +220,10 @@ class QueryMemoryTest {
                         : new ShowExecutor(CLUSTER, CLUSTER)
                                 .execute((ShowStatement) statement, context)) {
             List<String> rows = new ArrayList<>();
-            answer.forEachRemaining(
-                    series ->
-                            series.rows()
-                                    .forEachRemaining(
-                                            row -> rows.add(series.tags() + Arrays.toString(row))));
+            answer.forEachRemaining(series ->
+                    series.rows()
+                            .forEachRemaining(
+                                    row -> rows.add(series.tags() + Arrays.toString(row))));
             return rows;
         }
     }

@@ -48,13 +48,12 @@ class RowConditionTest {
             row.keySet().removeIf(field -> !field.equals("c") && random.nextInt(5) == 0);
             rows.add(row);
             StringBuilder line = new StringBuilder("m n=1i");
-            row.forEach(
-                    (field, value) ->
-                            line.append(
-                                    (value instanceof String
-                                                    ? ",%s=\"%s\""
-                                                    : value instanceof Long ? ",%s=%si" : ",%s=%s")
-                                            .formatted(field, value)));
+            row.forEach((field, value) ->
+                    line.append(
+                            (value instanceof String
+                                            ? ",%s=\"%s\""
+                                            : value instanceof Long ? ",%s=%si" : ",%s=%s")
+                                    .formatted(field, value)));
             cluster.write("db", line + " " + time);
         }
     }

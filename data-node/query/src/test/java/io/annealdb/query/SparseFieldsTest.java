@@ -53,9 +53,8 @@ class SparseFieldsTest {
     void aWrittenGroupHasNoColumnsForTheFieldsOfOthers() {
         assertThat(Answer.of(cluster, "SELECT mean(/own/) INTO copy FROM m GROUP BY h").lines())
                 .hasSize(60)
-                .allMatch(
-                        line ->
-                                line.matches(
-                                        "m h=h(\\d+) \\| time mean_own0 mean_own1( mean_own\\1)? \\| .*"));
+                .allMatch(line ->
+                        line.matches(
+                                "m h=h(\\d+) \\| time mean_own0 mean_own1( mean_own\\1)? \\| .*"));
     }
 }

@@ -72,13 +72,12 @@ class DepthBench {
     private final SplittableRandom random = new SplittableRandom(1);
     private final List<SeriesKey> keys =
             IntStream.range(0, AGENTS * MEASUREMENTS)
-                    .mapToObj(
-                            series ->
-                                    SeriesKey.ofCanonical(
-                                            "m"
-                                                    + series % MEASUREMENTS
-                                                    + ",host=h"
-                                                    + series / MEASUREMENTS))
+                    .mapToObj(series ->
+                            SeriesKey.ofCanonical(
+                                    "m"
+                                            + series % MEASUREMENTS
+                                            + ",host=h"
+                                            + series / MEASUREMENTS))
                     .toList();
     private long millis;
     private Shard shard;

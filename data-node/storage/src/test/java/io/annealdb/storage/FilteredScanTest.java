@@ -140,10 +140,9 @@ class FilteredScanTest {
 
                     @Override
                     public Optional<Predicate<SeriesSummary>> unneededBlocks() {
-                        return Optional.of(
-                                block ->
-                                        wanted < block.columns()[0].min()
-                                                || block.columns()[0].max() < wanted);
+                        return Optional.of(block ->
+                                wanted < block.columns()[0].min()
+                                        || block.columns()[0].max() < wanted);
                     }
 
                     @Override

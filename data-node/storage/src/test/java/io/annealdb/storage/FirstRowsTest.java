@@ -85,18 +85,17 @@ class FirstRowsTest {
         Rows.Builder rows = Rows.builder();
         Map<String, Integer> sizes =
                 Map.of("a", 1, "b", 7, "m", 3_000, "m!", 8, "m n", 2_000, "z", 2);
-        sizes.forEach(
-                (name, size) -> {
-                    for (int row = 0; row < 2 * size; row++) {
-                        Map<String, String> tags =
-                                row % size == 0 ? Map.of() : Map.of("host", "h" + row % size);
-                        rows.add(
-                                SeriesKey.of(name, tags),
-                                row / size * 500 + row * 7919L % 500,
-                                stamp,
-                                Map.of("v", new FieldValue.IntegerValue(row)));
-                    }
-                });
+        sizes.forEach((name, size) -> {
+            for (int row = 0; row < 2 * size; row++) {
+                Map<String, String> tags =
+                        row % size == 0 ? Map.of() : Map.of("host", "h" + row % size);
+                rows.add(
+                        SeriesKey.of(name, tags),
+                        row / size * 500 + row * 7919L % 500,
+                        stamp,
+                        Map.of("v", new FieldValue.IntegerValue(row)));
+            }
+        });
         fixture.shard.store(rows.build());
         if (flushed) {
             fixture.shard.flush();
@@ -179,12 +178,11 @@ class FirstRowsTest {
     private static List<Row> inOrder(ShardView view, ShardView.Scan scan, List<String> tags) {
         List<Row> rows = new ArrayList<>();
         view.scan(scan)
-                .forEachRemaining(
-                        run -> {
-                            for (int at = 0; at < run.size(); at++) {
-                                rows.add(new Row(run.times()[at], run.series(), row(run, at)));
-                            }
-                        });
+                .forEachRemaining(run -> {
+                    for (int at = 0; at < run.size(); at++) {
+                        rows.add(new Row(run.times()[at], run.series(), row(run, at)));
+                    }
+                });
         Comparator<Row> order = Comparator.comparingLong(Row::time);
         for (String tag : tags) {
             order = order.thenComparing(row -> row.series().tag(tag));

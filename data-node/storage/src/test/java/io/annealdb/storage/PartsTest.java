@@ -205,13 +205,9 @@ class PartsTest {
         view.parts(scan, 2).forEach(part -> part.read(sink));
         Map<SeriesKey, Long> rows = new TreeMap<>();
         view.scan(scan)
-                .forEachRemaining(
-                        run ->
-                                LongStream.of(run.columns()[0].bits())
-                                        .forEach(
-                                                value ->
-                                                        rows.merge(
-                                                                run.series(), value, Long::sum)));
+                .forEachRemaining(run ->
+                        LongStream.of(run.columns()[0].bits())
+                                .forEach(value -> rows.merge(run.series(), value, Long::sum)));
         assertThat(rows).isEqualTo(sums);
         return sums;
     }

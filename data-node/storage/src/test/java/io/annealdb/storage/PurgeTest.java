@@ -358,11 +358,10 @@ class PurgeTest {
         fixture.store(20);
         Set<ModelShard.Place> all = fixture.model.visible().keySet();
         List<Set<ModelShard.Place>> named =
-                Stream.generate(
-                                () ->
-                                        all.stream()
-                                                .filter(place -> fixture.random.nextInt(4) > 0)
-                                                .collect(Collectors.toSet()))
+                Stream.generate(() ->
+                                all.stream()
+                                        .filter(place -> fixture.random.nextInt(4) > 0)
+                                        .collect(Collectors.toSet()))
                         .limit(3)
                         .toList();
         Set<ModelShard.Place> gone =
@@ -413,12 +412,10 @@ class PurgeTest {
         fixture.store(row(5, 10));
         try (Forgetting forgetting = fixture.shard.forgetting(1)) {
             forgetting.add(0, row(5, 10), RewritePace.FREE);
-            assertThatThrownBy(
-                            () ->
-                                    forgetting.commit(
-                                            (values, bytes) -> {
-                                                throw new IOException("cancelled");
-                                            }))
+            assertThatThrownBy(() ->
+                            forgetting.commit((values, bytes) -> {
+                                throw new IOException("cancelled");
+                            }))
                     .hasMessage("cancelled");
         }
         fixture.assertHolds();

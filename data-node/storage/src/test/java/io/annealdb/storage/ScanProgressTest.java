@@ -265,11 +265,10 @@ class ScanProgressTest {
     private Shard pods(int time, String... groupsAndFields) throws IOException {
         return shard(
                 Stream.of(groupsAndFields)
-                        .flatMap(
-                                group ->
-                                        IntStream.range(0, 300)
-                                                .mapToObj(pod -> ",pod=" + time + "-" + pod + " ")
-                                                .map(pod -> group.replace(" ", pod) + " " + time))
+                        .flatMap(group ->
+                                IntStream.range(0, 300)
+                                        .mapToObj(pod -> ",pod=" + time + "-" + pod + " ")
+                                        .map(pod -> group.replace(" ", pod) + " " + time))
                         .toArray(String[]::new));
     }
 

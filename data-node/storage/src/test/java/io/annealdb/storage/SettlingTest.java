@@ -217,15 +217,13 @@ class SettlingTest {
             ItemHash hash = new ItemHash(TestEngine.GRID.key());
             fixture.model
                     .visible()
-                    .forEach(
-                            (place, version) -> {
-                                if (version.stamp().hlc() > hlc) {
-                                    int window = TestEngine.GRID.window(place.time());
-                                    var series = hash.series(place.series());
-                                    assertThat(open.contains(window, GridGeometry.bucket(series)))
-                                            .isTrue();
-                                }
-                            });
+                    .forEach((place, version) -> {
+                        if (version.stamp().hlc() > hlc) {
+                            int window = TestEngine.GRID.window(place.time());
+                            var series = hash.series(place.series());
+                            assertThat(open.contains(window, GridGeometry.bucket(series))).isTrue();
+                        }
+                    });
             if (delete.stamp().hlc() > hlc) {
                 assertThat(open.containsAll(TestEngine.GRID.cellsOf(delete))).isTrue();
             }

@@ -360,14 +360,13 @@ class ShardTest {
             List<Long> times = new ArrayList<>();
             try (ShardView view = fixture.shard.view()) {
                 view.scan(new ShardView.Scan(ONLY_CPU, List.of("v"), 205, 804, ascending))
-                        .forEachRemaining(
-                                run -> {
-                                    for (int row = 0; row < run.size(); row++) {
-                                        times.add(run.times()[row]);
-                                        assertThat(run.columns()[0].value(row))
-                                                .isEqualTo(number(run.times()[row]));
-                                    }
-                                });
+                        .forEachRemaining(run -> {
+                            for (int row = 0; row < run.size(); row++) {
+                                times.add(run.times()[row]);
+                                assertThat(run.columns()[0].value(row))
+                                        .isEqualTo(number(run.times()[row]));
+                            }
+                        });
             }
             List<Long> expected = new ArrayList<>(LongStream.range(205, 805).boxed().toList());
             if (!ascending) {
@@ -440,12 +439,11 @@ class ShardTest {
                                     ascending,
                                     rowsMax,
                                     List.of()))
-                    .forEachRemaining(
-                            run -> {
-                                for (long time : run.times()) {
-                                    times.add(time);
-                                }
-                            });
+                    .forEachRemaining(run -> {
+                        for (long time : run.times()) {
+                            times.add(time);
+                        }
+                    });
         }
         return times;
     }
@@ -484,19 +482,17 @@ class ShardTest {
                                     ascending,
                                     Long.MAX_VALUE,
                                     List.of(range)))
-                    .forEachRemaining(
-                            run -> {
-                                for (int row = 0; row < run.size(); row++) {
-                                    long v =
-                                            ((FieldValue.IntegerValue) run.columns()[1].value(row))
-                                                    .value();
-                                    if (range.holds(v)) {
-                                        times.add(run.times()[row]);
-                                        assertThat(run.columns()[0].value(row))
-                                                .isEqualTo(number(run.times()[row] / 2.0));
-                                    }
-                                }
-                            });
+                    .forEachRemaining(run -> {
+                        for (int row = 0; row < run.size(); row++) {
+                            long v =
+                                    ((FieldValue.IntegerValue) run.columns()[1].value(row)).value();
+                            if (range.holds(v)) {
+                                times.add(run.times()[row]);
+                                assertThat(run.columns()[0].value(row))
+                                        .isEqualTo(number(run.times()[row] / 2.0));
+                            }
+                        }
+                    });
         }
         return times;
     }

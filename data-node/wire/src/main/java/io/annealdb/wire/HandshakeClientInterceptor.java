@@ -42,11 +42,10 @@ final class HandshakeClientInterceptor implements ClientInterceptor {
         return status.getCause() == null
                 ? status
                 : HandshakeWords.of(status.getCause())
-                        .map(
-                                words -> {
-                                    refusals.failed(address, words);
-                                    return status.withDescription("no TLS: " + words);
-                                })
+                        .map(words -> {
+                            refusals.failed(address, words);
+                            return status.withDescription("no TLS: " + words);
+                        })
                         .orElse(status);
     }
 }

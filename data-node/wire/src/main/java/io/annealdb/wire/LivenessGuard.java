@@ -102,12 +102,11 @@ public final class LivenessGuard implements ClientInterceptor {
     private synchronized void pause() {
         silent = false;
         watching = true;
-        afterPause.execute(
-                () -> {
-                    if (keepsWatching()) {
-                        probe(1);
-                    }
-                });
+        afterPause.execute(() -> {
+            if (keepsWatching()) {
+                probe(1);
+            }
+        });
     }
 
     private synchronized boolean keepsWatching() {

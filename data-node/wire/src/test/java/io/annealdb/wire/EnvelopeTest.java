@@ -118,14 +118,13 @@ class EnvelopeTest {
     @Test
     void aTakenPortIsNamed() {
         channels = new Channels(TransportSecurity.plaintext(), server, () -> "r");
-        assertThatThrownBy(
-                        () ->
-                                WireServer.start(
-                                        new InetSocketAddress("127.0.0.1", listening.port()),
-                                        TransportSecurity.plaintext(),
-                                        server,
-                                        Runnable::run,
-                                        List.of()))
+        assertThatThrownBy(() ->
+                        WireServer.start(
+                                new InetSocketAddress("127.0.0.1", listening.port()),
+                                TransportSecurity.plaintext(),
+                                server,
+                                Runnable::run,
+                                List.of()))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("127.0.0.1:" + listening.port());
     }

@@ -318,10 +318,9 @@ public final class ClusterImage {
     public String withNames(String message) {
         return NUMBERED_NODE
                 .matcher(message)
-                .replaceAll(
-                        node ->
-                                Matcher.quoteReplacement(
-                                        nameOf(new NodeId(Integer.parseInt(node.group(1))))));
+                .replaceAll(node ->
+                        Matcher.quoteReplacement(
+                                nameOf(new NodeId(Integer.parseInt(node.group(1))))));
     }
 
     public Optional<DataNodeInfo> dataNode(String name) {
@@ -338,12 +337,11 @@ public final class ClusterImage {
      */
     public List<ShardPlace> underReplicated() {
         return shards().stream()
-                .filter(
-                        place ->
-                                place.shard().owners().stream()
-                                                .filter(o -> o.state() != OwnerState.FILLING)
-                                                .count()
-                                        < place.policy().replication())
+                .filter(place ->
+                        place.shard().owners().stream()
+                                        .filter(o -> o.state() != OwnerState.FILLING)
+                                        .count()
+                                < place.policy().replication())
                 .toList();
     }
 

@@ -18,11 +18,10 @@ final class ContinuousQueryCodec {
                         .setCreated(query.created())
                         .setRanTo(query.ranTo());
         query.run()
-                .ifPresent(
-                        run ->
-                                out.setRunner(run.node().value())
-                                        .setRunnerIncarnation(run.incarnation())
-                                        .setRunsTo(run.to()));
+                .ifPresent(run ->
+                        out.setRunner(run.node().value())
+                                .setRunnerIncarnation(run.incarnation())
+                                .setRunsTo(run.to()));
         return out.build();
     }
 

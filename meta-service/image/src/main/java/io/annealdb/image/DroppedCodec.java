@@ -27,11 +27,8 @@ final class DroppedCodec {
         dropped.subscriptions()
                 .forEach(each -> out.addSubscriptions(SubscriptionCodec.encode(each)));
         dropped.grants()
-                .forEach(
-                        (user, privilege) ->
-                                out.putGrants(
-                                        user,
-                                        PrivilegeProto.valueOf(privilege.name()).getNumber()));
+                .forEach((user, privilege) ->
+                        out.putGrants(user, PrivilegeProto.valueOf(privilege.name()).getNumber()));
         dropped.certificates().forEach(each -> out.addCertificates(CertificateCodec.encode(each)));
         return out.build();
     }
@@ -39,12 +36,10 @@ final class DroppedCodec {
     static DroppedInfo decode(DroppedProto dropped) {
         SortedMap<String, Privilege> grants = new TreeMap<>();
         dropped.getGrantsMap()
-                .forEach(
-                        (user, privilege) ->
-                                grants.put(
-                                        user,
-                                        Privilege.valueOf(
-                                                PrivilegeProto.forNumber(privilege).name())));
+                .forEach((user, privilege) ->
+                        grants.put(
+                                user,
+                                Privilege.valueOf(PrivilegeProto.forNumber(privilege).name())));
         return new DroppedInfo(
                 dropped.getId(),
                 DroppedInfo.Kind.valueOf(dropped.getKind().name()),

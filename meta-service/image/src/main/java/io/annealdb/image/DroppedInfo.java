@@ -66,20 +66,14 @@ public record DroppedInfo(
     /** Every shard that went. */
     public List<ShardPlace> shards() {
         return remains.policies().stream()
-                .flatMap(
-                        policy ->
-                                policy.groups().stream()
-                                        .flatMap(
-                                                group ->
-                                                        group.shards().stream()
-                                                                .filter(this::went)
-                                                                .map(
-                                                                        shard ->
-                                                                                new ShardPlace(
-                                                                                        remains,
-                                                                                        policy,
-                                                                                        group,
-                                                                                        shard))))
+                .flatMap(policy ->
+                        policy.groups().stream()
+                                .flatMap(group ->
+                                        group.shards().stream()
+                                                .filter(this::went)
+                                                .map(shard ->
+                                                        new ShardPlace(
+                                                                remains, policy, group, shard))))
                 .toList();
     }
 

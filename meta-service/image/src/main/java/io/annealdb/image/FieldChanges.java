@@ -80,12 +80,11 @@ final class FieldChanges {
         }
         change.getImage()
                 .getAllFields()
-                .forEach(
-                        (field, value) -> {
-                            if (!field.isRepeated()) {
-                                out.setField(field, value);
-                            }
-                        });
+                .forEach((field, value) -> {
+                    if (!field.isRepeated()) {
+                        out.setField(field, value);
+                    }
+                });
         for (ListChangeProto list : change.getListsList()) {
             FieldDescriptor field = ImageProto.getDescriptor().findFieldByNumber(list.getField());
             // One that is unknown is of a newer version of AnnealDB.

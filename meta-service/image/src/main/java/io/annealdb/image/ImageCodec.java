@@ -64,13 +64,12 @@ final class ImageCodec {
         }
         image.dataNodes().forEach(node -> out.addDataNodes(encode(node, whole)));
         image.metaNodes()
-                .forEach(
-                        node ->
-                                out.addMetaNodes(
-                                        MetaNodeProto.newBuilder()
-                                                .setName(node.name())
-                                                .setOperatorAddress(node.operatorAddress())
-                                                .setRaftAddress(node.raftAddress())));
+                .forEach(node ->
+                        out.addMetaNodes(
+                                MetaNodeProto.newBuilder()
+                                        .setName(node.name())
+                                        .setOperatorAddress(node.operatorAddress())
+                                        .setRaftAddress(node.raftAddress())));
         image.removedNodes().forEach(node -> out.addRemovedNodes(encode(node)));
         if (whole) {
             image.acceptedLosses().forEach(loss -> out.addAcceptedLosses(encode(loss)));
@@ -112,13 +111,12 @@ final class ImageCodec {
         proto.getDataNodesList().forEach(node -> draft.dataNodes.add(decode(node)));
         proto.getRemovedNodesList().forEach(node -> draft.removedNodes.add(decode(node)));
         proto.getMetaNodesList()
-                .forEach(
-                        node ->
-                                draft.metaNodes.add(
-                                        new MetaNodeInfo(
-                                                node.getName(),
-                                                node.getOperatorAddress(),
-                                                node.getRaftAddress())));
+                .forEach(node ->
+                        draft.metaNodes.add(
+                                new MetaNodeInfo(
+                                        node.getName(),
+                                        node.getOperatorAddress(),
+                                        node.getRaftAddress())));
         proto.getDatabasesList().forEach(database -> draft.databases.add(decode(database)));
         draft.dropped =
                 DroppedShards.of(
@@ -198,14 +196,12 @@ final class ImageCodec {
                         .setFolderId(node.folderId())
                         .setAt(node.at());
         node.lostHints()
-                .forEach(
-                        hints ->
-                                out.addLostHints(
-                                        LostHintsProto.newBuilder()
-                                                .setForNode(
-                                                        hints.node().map(NodeId::value).orElse(0))
-                                                .setBytes(hints.bytes())
-                                                .setPoints(hints.points())));
+                .forEach(hints ->
+                        out.addLostHints(
+                                LostHintsProto.newBuilder()
+                                        .setForNode(hints.node().map(NodeId::value).orElse(0))
+                                        .setBytes(hints.bytes())
+                                        .setPoints(hints.points())));
         return out.build();
     }
 
@@ -245,16 +241,15 @@ final class ImageCodec {
                 database.getName(),
                 database.getDefaultPolicy(),
                 database.getPoliciesList().stream()
-                        .map(
-                                policy ->
-                                        new RetentionPolicyInfo(
-                                                policy.getName(),
-                                                policy.getDuration(),
-                                                policy.getGroupDuration(),
-                                                policy.getReplication(),
-                                                policy.getGroupsList().stream()
-                                                        .map(ImageCodec::decode)
-                                                        .toList()))
+                        .map(policy ->
+                                new RetentionPolicyInfo(
+                                        policy.getName(),
+                                        policy.getDuration(),
+                                        policy.getGroupDuration(),
+                                        policy.getReplication(),
+                                        policy.getGroupsList().stream()
+                                                .map(ImageCodec::decode)
+                                                .toList()))
                         .toList());
     }
 
@@ -320,11 +315,10 @@ final class ImageCodec {
         return new ShardInfo(
                 new ShardId(shard.getId()),
                 shard.getOwnersList().stream()
-                        .map(
-                                owner ->
-                                        new Owner(
-                                                new NodeId(owner.getNodeId()),
-                                                OwnerState.valueOf(owner.getState().name())))
+                        .map(owner ->
+                                new Owner(
+                                        new NodeId(owner.getNodeId()),
+                                        OwnerState.valueOf(owner.getState().name())))
                         .toList(),
                 new GridGeometry(range, new HashKey(shard.getHashKeyLow(), shard.getHashKeyHigh())),
                 shard.getOwnerEpoch(),

@@ -177,12 +177,11 @@ final class ImageDraft {
         subscriptions = own(subscriptions);
         subscriptions.addAll(back.subscriptions());
         users = own(users);
-        users.replaceAll(
-                user ->
-                        back.grants().containsKey(user.name())
-                                        && !user.privileges().containsKey(database.name())
-                                ? user.with(database.name(), back.grants().get(user.name()))
-                                : user);
+        users.replaceAll(user ->
+                back.grants().containsKey(user.name())
+                                && !user.privileges().containsKey(database.name())
+                        ? user.with(database.name(), back.grants().get(user.name()))
+                        : user);
     }
 
     private boolean applyToDatabases(MetaRecord record) {
@@ -286,10 +285,9 @@ final class ImageDraft {
             subscriptions.add(created.subscription());
         } else if (record instanceof MetaRecord.SubscriptionDropped dropped) {
             subscriptions = own(subscriptions);
-            subscriptions.removeIf(
-                    each ->
-                            each.isOf(dropped.database(), dropped.policy())
-                                    && each.name().equals(dropped.name()));
+            subscriptions.removeIf(each ->
+                    each.isOf(dropped.database(), dropped.policy())
+                            && each.name().equals(dropped.name()));
         } else {
             return false;
         }
@@ -361,20 +359,17 @@ final class ImageDraft {
             certificates
                     .find(after.id().value())
                     .filter(certificate -> certificate.ownerEpoch() == before.ownerEpoch())
-                    .ifPresent(
-                            certificate ->
-                                    certificates =
-                                            certificates.with(
-                                                    certificate.ofEpoch(after.ownerEpoch())));
+                    .ifPresent(certificate ->
+                            certificates =
+                                    certificates.with(certificate.ofEpoch(after.ownerEpoch())));
         }
     }
 
     private ShardPlace placeOf(ShardId shard) {
         return build().shard(shard)
-                .orElseThrow(
-                        () ->
-                                new IllegalStateException(
-                                        "a record speaks of a shard that is not: " + shard));
+                .orElseThrow(() ->
+                        new IllegalStateException(
+                                "a record speaks of a shard that is not: " + shard));
     }
 
     /** Another shard, or another state of the same, stands where one stood. */

@@ -97,12 +97,9 @@ final class ShardIndex {
                 after,
                 (database, policy, gone, come) -> {
                     gone.ifPresent(group -> next[0] = next[0].without(group));
-                    come.ifPresent(
-                            group ->
-                                    additions.add(
-                                            index ->
-                                                    index.with(
-                                                            database.id(), policy.name(), group)));
+                    come.ifPresent(group ->
+                            additions.add(
+                                    index -> index.with(database.id(), policy.name(), group)));
                 });
         additions.forEach(addition -> next[0] = addition.apply(next[0]));
         return next[0];

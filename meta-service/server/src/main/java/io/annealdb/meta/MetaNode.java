@@ -293,12 +293,11 @@ public final class MetaNode implements Closeable {
     /** Runs the calls of others, which may wait for the log. */
     private ExecutorService threads() {
         ExecutorService threads =
-                Executors.newCachedThreadPool(
-                        work -> {
-                            Thread thread = new Thread(work, config.name() + "-calls");
-                            thread.setDaemon(true);
-                            return thread;
-                        });
+                Executors.newCachedThreadPool(work -> {
+                    Thread thread = new Thread(work, config.name() + "-calls");
+                    thread.setDaemon(true);
+                    return thread;
+                });
         parts.push(threads::shutdownNow);
         return threads;
     }
@@ -317,13 +316,12 @@ public final class MetaNode implements Closeable {
             LivenessTable liveness, MetaPeers peers, MemberChanges changes, AgreedTime time) {
         List<RegisterMetaNode> founders =
                 config.peers().stream()
-                        .map(
-                                peer ->
-                                        RegisterMetaNode.newBuilder()
-                                                .setName(peer.name())
-                                                .setOperatorAddress(peer.operatorAddress())
-                                                .setRaftAddress(peer.raftAddress())
-                                                .build())
+                        .map(peer ->
+                                RegisterMetaNode.newBuilder()
+                                        .setName(peer.name())
+                                        .setOperatorAddress(peer.operatorAddress())
+                                        .setRaftAddress(peer.raftAddress())
+                                        .build())
                         .toList();
         return new LeaderDuties(
                 log,

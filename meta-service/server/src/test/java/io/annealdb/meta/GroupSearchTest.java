@@ -98,12 +98,11 @@ class GroupSearchTest {
     @Test
     void aNodeThatWasRemovedDoesNotStart() throws IOException {
         FolderMark mark = FolderMark.joining(config(3), GROUP).ofCluster("c");
-        assertThatThrownBy(
-                        () ->
-                                GroupSearch.of(
-                                        config(3),
-                                        Optional.of(mark),
-                                        List.of(peer(GROUP, "c", "m2", "m3"))))
+        assertThatThrownBy(() ->
+                        GroupSearch.of(
+                                config(3),
+                                Optional.of(mark),
+                                List.of(peer(GROUP, "c", "m2", "m3"))))
                 .hasMessageContaining("The meta node m1 was removed from cluster c.");
         PeerReply leaderless = peer(GROUP, "c", "m2", "m3").toBuilder().setLeaderless(true).build();
         for (PeerReply unsure :
@@ -115,14 +114,11 @@ class GroupSearchTest {
 
     @Test
     void peersOfTwoClustersAreRefused() {
-        assertThatThrownBy(
-                        () ->
-                                GroupSearch.of(
-                                        config(3),
-                                        Optional.empty(),
-                                        List.of(
-                                                peer(GROUP, "c", "m2"),
-                                                peer(new UUID(3, 4), "d", "m3"))))
+        assertThatThrownBy(() ->
+                        GroupSearch.of(
+                                config(3),
+                                Optional.empty(),
+                                List.of(peer(GROUP, "c", "m2"), peer(new UUID(3, 4), "d", "m3"))))
                 .hasMessageContaining("different clusters");
     }
 }

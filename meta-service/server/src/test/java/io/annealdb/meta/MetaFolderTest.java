@@ -102,42 +102,39 @@ class MetaFolderTest {
     void aConfigurationThatCannotWorkIsRefused() {
         MetaPeer one = new MetaPeer("meta-1", "a:1", "a:2");
         MetaPeer two = new MetaPeer("meta-2", "b:1", "b:2");
-        assertThatThrownBy(
-                        () ->
-                                FolderMark.founding(
-                                        new MetaNodeConfig(
-                                                "meta-1",
-                                                dir,
-                                                ":1",
-                                                ":2",
-                                                List.of(one, two),
-                                                0,
-                                                RepairConfig.DEFAULT,
-                                                Duration.ofHours(24))))
-                .hasMessageContaining("1, 3 or 5");
-        assertThatThrownBy(
-                        () ->
-                                new MetaNodeConfig(
-                                        "meta-9",
-                                        dir,
-                                        ":1",
-                                        ":2",
-                                        List.of(one),
-                                        0,
-                                        RepairConfig.DEFAULT,
-                                        Duration.ofHours(24)))
-                .hasMessageContaining("does not name this node, meta-9");
-        assertThatThrownBy(
-                        () ->
+        assertThatThrownBy(() ->
+                        FolderMark.founding(
                                 new MetaNodeConfig(
                                         "meta-1",
                                         dir,
                                         ":1",
                                         ":2",
-                                        List.of(one, one, two),
+                                        List.of(one, two),
                                         0,
                                         RepairConfig.DEFAULT,
-                                        Duration.ofHours(24)))
+                                        Duration.ofHours(24))))
+                .hasMessageContaining("1, 3 or 5");
+        assertThatThrownBy(() ->
+                        new MetaNodeConfig(
+                                "meta-9",
+                                dir,
+                                ":1",
+                                ":2",
+                                List.of(one),
+                                0,
+                                RepairConfig.DEFAULT,
+                                Duration.ofHours(24)))
+                .hasMessageContaining("does not name this node, meta-9");
+        assertThatThrownBy(() ->
+                        new MetaNodeConfig(
+                                "meta-1",
+                                dir,
+                                ":1",
+                                ":2",
+                                List.of(one, one, two),
+                                0,
+                                RepairConfig.DEFAULT,
+                                Duration.ofHours(24)))
                 .hasMessageContaining("twice");
         assertThatThrownBy(() -> new MetaPeer("meta-1", "a:b", "a:2"))
                 .hasMessageContaining("host:port: \"a:b\"");

@@ -77,12 +77,9 @@ class MetaNodeIT {
                     .atMost(PATIENCE)
                     .until(() -> clients.get(0).image(true).rules() == MetaRules.KNOWN);
             await().atMost(PATIENCE)
-                    .until(
-                            () ->
-                                    clients.stream()
-                                            .allMatch(
-                                                    client ->
-                                                            leaderKnown(client, cluster.leader())));
+                    .until(() ->
+                            clients.stream()
+                                    .allMatch(client -> leaderKnown(client, cluster.leader())));
         }
     }
 
@@ -101,21 +98,20 @@ class MetaNodeIT {
             ConcurrentLinkedQueue<String> acknowledged = new ConcurrentLinkedQueue<>();
             AtomicBoolean over = new AtomicBoolean();
             Thread writer =
-                    new Thread(
-                            () -> {
-                                for (int i = 0; !over.get(); i++) {
-                                    try {
-                                        String name = "db" + i;
-                                        if (client.execute(MetaCluster.createDatabase(name))
-                                                .getError()
-                                                .isEmpty()) {
-                                            acknowledged.add(name);
-                                        }
-                                    } catch (Exception e) {
-                                        // not acknowledged
-                                    }
+                    new Thread(() -> {
+                        for (int i = 0; !over.get(); i++) {
+                            try {
+                                String name = "db" + i;
+                                if (client.execute(MetaCluster.createDatabase(name))
+                                        .getError()
+                                        .isEmpty()) {
+                                    acknowledged.add(name);
                                 }
-                            });
+                            } catch (Exception e) {
+                                // not acknowledged
+                            }
+                        }
+                    });
             writer.start();
             for (int round = 0; round < 2; round++) {
                 int before = acknowledged.size();
@@ -208,17 +204,16 @@ class MetaNodeIT {
             cluster.setClockAhead(Duration.ofDays(3));
             await("the data node's clock says that it is past, too")
                     .atMost(PATIENCE)
-                    .until(
-                            () -> {
-                                client.heartbeat(
-                                        beat(client.image(true)).toBuilder()
-                                                .setWallClock(
-                                                        Instant.now()
-                                                                .plus(Duration.ofDays(3))
-                                                                .toEpochMilli())
-                                                .build());
-                                return groups(client).isEmpty();
-                            });
+                    .until(() -> {
+                        client.heartbeat(
+                                beat(client.image(true)).toBuilder()
+                                        .setWallClock(
+                                                Instant.now()
+                                                        .plus(Duration.ofDays(3))
+                                                        .toEpochMilli())
+                                        .build());
+                        return groups(client).isEmpty();
+                    });
         }
     }
 
@@ -250,11 +245,10 @@ class MetaNodeIT {
             cluster.startAll();
 
             await().atMost(PATIENCE)
-                    .until(
-                            () -> {
-                                client.heartbeat(beat(known));
-                                return client.status().getDoubt().contains("anneal meta recover");
-                            });
+                    .until(() -> {
+                        client.heartbeat(beat(known));
+                        return client.status().getDoubt().contains("anneal meta recover");
+                    });
             assertThatThrownBy(() -> client.execute(MetaCluster.createDatabase("other")))
                     .isInstanceOf(MetaUnavailableException.class)
                     .hasMessageContaining("anneal meta recover");

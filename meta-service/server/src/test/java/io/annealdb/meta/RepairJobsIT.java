@@ -111,15 +111,13 @@ class RepairJobsIT {
         await().atMost(PATIENCE).until(() -> data.begun.size() == 1);
         shard.setState(id, RepairStateProto.PAUSED);
         await().atMost(PATIENCE)
-                .untilAsserted(
-                        () ->
-                                assertThat(shard.job(id).shards().get(0).hops().get(0))
-                                        .satisfies(
-                                                hop -> {
-                                                    assertThat(hop.pointsSent()).isEqualTo(2);
-                                                    assertThat(hop.valuesSent()).isEqualTo(3);
-                                                    assertThat(hop.payloadBytes()).isEqualTo(40);
-                                                }));
+                .untilAsserted(() ->
+                        assertThat(shard.job(id).shards().get(0).hops().get(0))
+                                .satisfies(hop -> {
+                                    assertThat(hop.pointsSent()).isEqualTo(2);
+                                    assertThat(hop.valuesSent()).isEqualTo(3);
+                                    assertThat(hop.payloadBytes()).isEqualTo(40);
+                                }));
         data.tellsAtStop = false;
         data.release();
         shard.setState(id, RepairStateProto.QUEUED);
@@ -189,11 +187,10 @@ class RepairJobsIT {
                 SetRepairConfig.newBuilder().setEnabled(true).setCheckIntervalMillis(1_000));
         data.hold();
         await().atMost(PATIENCE)
-                .until(
-                        () -> {
-                            pass(Duration.ofSeconds(3));
-                            return backgroundJob().isPresent() && !data.begun.isEmpty();
-                        });
+                .until(() -> {
+                    pass(Duration.ofSeconds(3));
+                    return backgroundJob().isPresent() && !data.begun.isEmpty();
+                });
         RepairedShard.configure(client, SetRepairConfig.newBuilder().setEnabled(false));
         await().atMost(PATIENCE).until(() -> data.cancelled.size() == data.begun.size());
         assertThat(backgroundJob().orElseThrow().state()).isEqualTo(JobState.CANCELLED);
@@ -202,12 +199,11 @@ class RepairJobsIT {
         assertThat(data.valuesOf(2)).containsExactly(102L);
         RepairedShard.configure(client, SetRepairConfig.newBuilder().setEnabled(true));
         await().atMost(PATIENCE)
-                .until(
-                        () -> {
-                            pass(Duration.ofSeconds(3));
-                            return data.valuesOf(2).equals(RepairedShard.UNION)
-                                    && data.valuesOf(3).equals(RepairedShard.UNION);
-                        });
+                .until(() -> {
+                    pass(Duration.ofSeconds(3));
+                    return data.valuesOf(2).equals(RepairedShard.UNION)
+                            && data.valuesOf(3).equals(RepairedShard.UNION);
+                });
         RepairedShard.configure(
                 client,
                 SetRepairConfig.newBuilder().setEnabled(false).setCheckIntervalMillis(60_000));

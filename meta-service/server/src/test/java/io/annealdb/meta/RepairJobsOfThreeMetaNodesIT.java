@@ -52,13 +52,11 @@ class RepairJobsOfThreeMetaNodesIT {
             MetaClient one = cluster.client(name);
             await().atMost(PATIENCE)
                     .ignoreException(MetaUnavailableException.class)
-                    .until(
-                            () ->
-                                    one.repair(id).orElseThrow().shards().get(0).hops().stream()
-                                            .anyMatch(
-                                                    hop ->
-                                                            hop.phase() == HopPhase.STREAMING
-                                                                    && hop.pointsPlanned() == 9));
+                    .until(() ->
+                            one.repair(id).orElseThrow().shards().get(0).hops().stream()
+                                    .anyMatch(hop ->
+                                            hop.phase() == HopPhase.STREAMING
+                                                    && hop.pointsPlanned() == 9));
         }
         assertThat(shard.image().repair(id).orElseThrow().shards().get(0).hops())
                 .allMatch(hop -> hop.phase() == HopPhase.PLANNED);

@@ -155,10 +155,8 @@ public final class AntiEntropy {
         SortedMap<NodeId, List<ShardId>> asked = new TreeMap<>();
         for (ShardFacts each : shards) {
             each.living()
-                    .forEach(
-                            owner ->
-                                    asked.computeIfAbsent(owner, o -> new ArrayList<>())
-                                            .add(each.shard()));
+                    .forEach(owner ->
+                            asked.computeIfAbsent(owner, o -> new ArrayList<>()).add(each.shard()));
         }
         Map<ShardId, Map<NodeId, OwnerRoot>> roots = new HashMap<>();
         long at = recentlyClosed(settings);
@@ -210,10 +208,8 @@ public final class AntiEntropy {
             silent.remove(owner);
             counts.called(answer.messageBytes());
             answer.byShard()
-                    .forEach(
-                            (shard, root) ->
-                                    roots.computeIfAbsent(shard, s -> new HashMap<>())
-                                            .put(owner, root));
+                    .forEach((shard, root) ->
+                            roots.computeIfAbsent(shard, s -> new HashMap<>()).put(owner, root));
         } catch (OwnerUnavailableException e) {
             if (silent.add(owner)) {
                 log.warn(

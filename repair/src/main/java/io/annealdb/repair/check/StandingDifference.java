@@ -49,10 +49,8 @@ public record StandingDifference(
         }
         return earlier.check.differences().stream()
                 .filter(before -> before.pair().equals(now.pair()))
-                .anyMatch(
-                        before ->
-                                deletesStand(before, now, earlier)
-                                        || pointsStand(now.pair(), earlier));
+                .anyMatch(before ->
+                        deletesStand(before, now, earlier) || pointsStand(now.pair(), earlier));
     }
 
     private boolean deletesStand(
@@ -80,9 +78,8 @@ public record StandingDifference(
     private static boolean meet(DifferingPoints some, DifferingPoints others) {
         Map<SeriesKey, long[]> known = others.bySeries();
         return some.bySeries().entrySet().stream()
-                .anyMatch(
-                        series ->
-                                meet(series.getValue(), known.getOrDefault(series.getKey(), NONE)));
+                .anyMatch(series ->
+                        meet(series.getValue(), known.getOrDefault(series.getKey(), NONE)));
     }
 
     private static boolean meet(long[] some, long[] sorted) {

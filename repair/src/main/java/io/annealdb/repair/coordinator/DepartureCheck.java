@@ -47,10 +47,8 @@ final class DepartureCheck {
         }
         return gathering.roots().values().stream()
                 .filter(root -> owners.stays(root.owner()))
-                .filter(
-                        root ->
-                                root.whole()
-                                        || root.health() == ReplicaHealth.DAMAGED && !root.failed())
+                .filter(root ->
+                        root.whole() || root.health() == ReplicaHealth.DAMAGED && !root.failed())
                 .filter(root -> !read.contains(root.owner()))
                 .max(Comparator.comparing(OwnerRoot::whole)); // the first of the best
     }

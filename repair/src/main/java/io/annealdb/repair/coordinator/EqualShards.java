@@ -78,12 +78,11 @@ final class EqualShards {
     List<ShardRepair> end(RepairJob job, Map<ShardRepair, Gathering> gathered, long gatherBytes)
             throws JournalUnavailableException {
         Map<ShardId, Gathering> equal = new LinkedHashMap<>();
-        gathered.forEach(
-                (repair, gathering) -> {
-                    if (isEqual(repair.shard(), gathering)) {
-                        equal.put(repair.shard(), gathering);
-                    }
-                });
+        gathered.forEach((repair, gathering) -> {
+            if (isEqual(repair.shard(), gathering)) {
+                equal.put(repair.shard(), gathering);
+            }
+        });
         if (equal.isEmpty()) {
             return List.of();
         }
@@ -99,10 +98,8 @@ final class EqualShards {
         }
         journal.record(job.id(), ended, gatherBytes);
         Map<ShardId, RingEnd> allWhole = new HashMap<>();
-        equal.forEach(
-                (shard, last) ->
-                        allWhole.put(
-                                shard, new RingEnd(last, last.roots().keySet(), job.started())));
+        equal.forEach((shard, last) ->
+                allWhole.put(shard, new RingEnd(last, last.roots().keySet(), job.started())));
         ends.ended(allWhole);
         return ended;
     }

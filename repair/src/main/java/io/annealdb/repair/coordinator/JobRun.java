@@ -146,11 +146,10 @@ public final class JobRun {
         for (ShardRepair repair : next) {
             tools.shards()
                     .ownersOf(repair.shard())
-                    .ifPresent(
-                            all -> {
-                                owners.put(repair.shard(), all);
-                                asked.put(repair.shard(), all.withoutComing());
-                            });
+                    .ifPresent(all -> {
+                        owners.put(repair.shard(), all);
+                        asked.put(repair.shard(), all.withoutComing());
+                    });
         }
         // Shards that are moved get a ring each: a fence would only cost their owners fsyncs here.
         boolean allMove = owners.values().stream().allMatch(OwnerSet::changes);

@@ -108,14 +108,13 @@ final class DifferenceCount implements Findings {
     HopDifference difference(boolean missingShard, long missingDeletes) {
         List<SeriesDifference> some =
                 series.entrySet().stream()
-                        .map(
-                                each ->
-                                        new SeriesDifference(
-                                                each.getKey(),
-                                                each.getValue().missing,
-                                                each.getValue().stale,
-                                                each.getValue().start,
-                                                each.getValue().end))
+                        .map(each ->
+                                new SeriesDifference(
+                                        each.getKey(),
+                                        each.getValue().missing,
+                                        each.getValue().stale,
+                                        each.getValue().start,
+                                        each.getValue().end))
                         .toList();
         boolean rows = total.missing + total.stale > 0;
         return new HopDifference(

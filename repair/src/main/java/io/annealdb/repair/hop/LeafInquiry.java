@@ -245,12 +245,11 @@ final class LeafInquiry {
     private LeafDecision missing(BitSet points) {
         LeafDecision decided = LeafDecision.none();
         points.stream()
-                .forEach(
-                        point -> {
-                            for (int field = 0; field < own.fieldCount(point); field++) {
-                                decided.missing().set(own.ordinal(point, field));
-                            }
-                        });
+                .forEach(point -> {
+                    for (int field = 0; field < own.fieldCount(point); field++) {
+                        decided.missing().set(own.ordinal(point, field));
+                    }
+                });
         return decided;
     }
 

@@ -135,12 +135,9 @@ final class LeafStore {
             return Optional.of(known);
         }
         Optional<Leaf> read = reader.within(within).read(series, name.window, name.slice);
-        read.ifPresent(
-                leaf ->
-                        leaves.put(
-                                name,
-                                leaf,
-                                leaf.valueCount() + 1 + leaf.rows().textBytes() / VALUE_BYTES));
+        read.ifPresent(leaf ->
+                leaves.put(
+                        name, leaf, leaf.valueCount() + 1 + leaf.rows().textBytes() / VALUE_BYTES));
         return read;
     }
 

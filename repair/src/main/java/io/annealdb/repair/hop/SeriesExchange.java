@@ -288,11 +288,10 @@ final class SeriesExchange {
     /** The series of a cell with their sums, as a sketch names them. */
     static LongStream items(CellSeries cell, int salt) {
         return IntStream.range(0, cell.sums.size())
-                .mapToLong(
-                        place -> {
-                            long name = cell.sums.name(place) + cell.cell.index();
-                            long sum = cell.sums.sum(place).folded();
-                            return Salted.item(sum ^ ItemHash.mix(name), salt);
-                        });
+                .mapToLong(place -> {
+                    long name = cell.sums.name(place) + cell.cell.index();
+                    long sum = cell.sums.sum(place).folded();
+                    return Salted.item(sum ^ ItemHash.mix(name), salt);
+                });
     }
 }

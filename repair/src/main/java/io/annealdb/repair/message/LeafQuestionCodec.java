@@ -89,11 +89,10 @@ final class LeafQuestionCodec {
         } else if (question instanceof LeafQuestion.Versions versions) {
             writeClasses(out, versions.classes());
             versions.own()
-                    .ifPresent(
-                            own -> {
-                                write(out, own.low());
-                                write(out, own.high());
-                            });
+                    .ifPresent(own -> {
+                        write(out, own.low());
+                        write(out, own.high());
+                    });
         } else if (question instanceof LeafQuestion.VersionsAt at) {
             out.writeUnsigned(at.times().length);
             Runs.write(out, at.times(), at.times().length);

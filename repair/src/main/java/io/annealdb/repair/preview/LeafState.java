@@ -52,27 +52,24 @@ final class LeafState {
     void hide(Collection<Delete> deletes) {
         if (!deletes.isEmpty()) {
             values.entrySet()
-                    .removeIf(
-                            each ->
-                                    deletes.stream()
-                                            .anyMatch(
-                                                    delete ->
-                                                            delete.hides(
-                                                                    series,
-                                                                    each.getKey().time,
-                                                                    each.getValue().stamp())));
+                    .removeIf(each ->
+                            deletes.stream()
+                                    .anyMatch(delete ->
+                                            delete.hides(
+                                                    series,
+                                                    each.getKey().time,
+                                                    each.getValue().stamp())));
         }
     }
 
     /** What a hop sends to a successor in that state. */
     LeafState lackedBy(LeafState successor) {
         NavigableMap<Place, Version> sent = new TreeMap<>();
-        values.forEach(
-                (place, version) -> {
-                    if (version.isSentTo(successor.values.get(place))) {
-                        sent.put(place, version);
-                    }
-                });
+        values.forEach((place, version) -> {
+            if (version.isSentTo(successor.values.get(place))) {
+                sent.put(place, version);
+            }
+        });
         return new LeafState(series, sent);
     }
 
@@ -90,27 +87,22 @@ final class LeafState {
         record Row(long time, Stamp stamp) {}
         NavigableMap<Row, NavigableMap<Shape.Column, Version>> rows =
                 new TreeMap<>(Comparator.comparingLong(Row::time).thenComparing(Row::stamp));
-        values.forEach(
-                (place, version) ->
-                        rows.computeIfAbsent(
-                                        new Row(place.time, version.stamp()),
-                                        row -> new TreeMap<>())
-                                .put(place.field, version));
+        values.forEach((place, version) ->
+                rows.computeIfAbsent(new Row(place.time, version.stamp()), row -> new TreeMap<>())
+                        .put(place.field, version));
         Rows.Builder out = Rows.builder();
-        rows.forEach(
-                (row, fields) -> {
-                    out.row(
-                            out.series(series),
-                            row.time,
-                            out.shape(new Shape(List.copyOf(fields.keySet()))),
-                            out.stamp(row.stamp));
-                    fields.forEach(
-                            (field, version) ->
-                                    out.value(
-                                            field.type() == FieldType.STRING
-                                                    ? out.text(version.text())
-                                                    : version.bits()));
-                });
+        rows.forEach((row, fields) -> {
+            out.row(
+                    out.series(series),
+                    row.time,
+                    out.shape(new Shape(List.copyOf(fields.keySet()))),
+                    out.stamp(row.stamp));
+            fields.forEach((field, version) ->
+                    out.value(
+                            field.type() == FieldType.STRING
+                                    ? out.text(version.text())
+                                    : version.bits()));
+        });
         return out.build();
     }
 }

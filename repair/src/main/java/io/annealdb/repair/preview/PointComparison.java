@@ -58,13 +58,12 @@ public final class PointComparison {
         byOwner.values().forEach(state -> places.addAll(state.values().keySet()));
         for (LeafState.Place place : places) {
             Map<NodeId, Version> held = new TreeMap<>();
-            byOwner.forEach(
-                    (owner, state) -> {
-                        Version version = state.values().get(place);
-                        if (version != null) {
-                            held.put(owner, version);
-                        }
-                    });
+            byOwner.forEach((owner, state) -> {
+                Version version = state.values().get(place);
+                if (version != null) {
+                    held.put(owner, version);
+                }
+            });
             compare(series, place, held).ifPresent(compared::add);
         }
     }
@@ -80,10 +79,8 @@ public final class PointComparison {
                 held.values().stream().anyMatch(each -> !each.stamp().equals(best.stamp()));
         boolean otherContent =
                 held.values().stream()
-                        .anyMatch(
-                                each ->
-                                        each.stamp().equals(best.stamp())
-                                                && !each.sameContent(best));
+                        .anyMatch(each ->
+                                each.stamp().equals(best.stamp()) && !each.sameContent(best));
         boolean lacking = held.size() < owners.size();
         if (hiding.isEmpty() && !otherStamp && !otherContent && !lacking) {
             return Optional.empty();
@@ -97,9 +94,8 @@ public final class PointComparison {
                                         ? ComparedValue.Why.VALUE_BITS
                                         : ComparedValue.Why.MISSING;
         Map<NodeId, ComparedValue.Held> shown = new TreeMap<>();
-        held.forEach(
-                (owner, each) ->
-                        shown.put(owner, new ComparedValue.Held(each.value(), each.stamp())));
+        held.forEach((owner, each) ->
+                shown.put(owner, new ComparedValue.Held(each.value(), each.stamp())));
         Optional<NodeId> winner =
                 held.entrySet().stream()
                         .filter(each -> each.getValue().equals(best))

@@ -157,20 +157,19 @@ public final class RingPreview {
     private List<Leaf> leaves(DifferingPoints points) {
         List<Leaf> leaves = new ArrayList<>();
         points.bySeries()
-                .forEach(
-                        (series, times) -> {
-                            int bucket = GridGeometry.bucket(hash.series(series));
-                            for (int at = 0; at < times.length; ) {
-                                int window = grid.window(times[at]);
-                                int end = at;
-                                while (end < times.length && grid.window(times[end]) == window) {
-                                    end++;
-                                }
-                                long[] mine = Arrays.copyOfRange(times, at, end);
-                                leaves.add(new Leaf(window, bucket, series, mine));
-                                at = end;
-                            }
-                        });
+                .forEach((series, times) -> {
+                    int bucket = GridGeometry.bucket(hash.series(series));
+                    for (int at = 0; at < times.length; ) {
+                        int window = grid.window(times[at]);
+                        int end = at;
+                        while (end < times.length && grid.window(times[end]) == window) {
+                            end++;
+                        }
+                        long[] mine = Arrays.copyOfRange(times, at, end);
+                        leaves.add(new Leaf(window, bucket, series, mine));
+                        at = end;
+                    }
+                });
         leaves.sort(Leaf.ORDER);
         return leaves;
     }
@@ -185,12 +184,10 @@ public final class RingPreview {
             }
             for (Leaf leaf : part) {
                 Map<NodeId, LeafState> byOwner = new HashMap<>();
-                states.forEach(
-                        (owner, series) ->
-                                byOwner.put(
-                                        owner,
-                                        series.getOrDefault(
-                                                leaf.series, LeafState.empty(leaf.series))));
+                states.forEach((owner, series) ->
+                        byOwner.put(
+                                owner,
+                                series.getOrDefault(leaf.series, LeafState.empty(leaf.series))));
                 play(leaf.series, byOwner);
             }
         }
@@ -241,12 +238,9 @@ public final class RingPreview {
         Map<Long, Boolean> lacks = new TreeMap<>();
         sent.values()
                 .keySet()
-                .forEach(
-                        place ->
-                                lacks.merge(
-                                        place.time(),
-                                        !to.values().containsKey(place),
-                                        Boolean::logicalOr));
+                .forEach(place ->
+                        lacks.merge(
+                                place.time(), !to.values().containsKey(place), Boolean::logicalOr));
         long missing = lacks.values().stream().filter(lack -> lack).count();
         hop.missing += missing;
         hop.stale += lacks.size() - missing;

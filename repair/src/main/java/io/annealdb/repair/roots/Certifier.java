@@ -40,19 +40,18 @@ public final class Certifier {
             throws JournalUnavailableException {
         Map<ShardId, Certification> outcome = new HashMap<>();
         List<ShardCertificate> news = new ArrayList<>();
-        equal.forEach(
-                (shard, gathering) -> {
-                    Optional<ShardCertificate> former = shards.certificateOf(shard);
-                    Optional<ShardCertificate> drafted = draft(shard, gathering, former);
-                    if (former.isPresent() && stands(former.get(), gathering, drafted)) {
-                        listener.certificateStands(shard);
-                        outcome.put(shard, new Certification.Settled(former.get().at()));
-                    } else if (drafted.isPresent()) {
-                        news.add(drafted.get());
-                    } else {
-                        outcome.put(shard, new Certification.Unsettled(whyNot()));
-                    }
-                });
+        equal.forEach((shard, gathering) -> {
+            Optional<ShardCertificate> former = shards.certificateOf(shard);
+            Optional<ShardCertificate> drafted = draft(shard, gathering, former);
+            if (former.isPresent() && stands(former.get(), gathering, drafted)) {
+                listener.certificateStands(shard);
+                outcome.put(shard, new Certification.Settled(former.get().at()));
+            } else if (drafted.isPresent()) {
+                news.add(drafted.get());
+            } else {
+                outcome.put(shard, new Certification.Unsettled(whyNot()));
+            }
+        });
         if (!news.isEmpty()) {
             journal.commit(news);
             news.forEach(certificate -> outcome.put(certificate.shard(), committed(certificate)));

@@ -58,12 +58,11 @@ public record GatherOrder(
                 shards.entrySet().stream()
                         .filter(entry -> entry.getValue().owners().contains(owner))
                         .sorted(Map.Entry.comparingByKey())
-                        .map(
-                                entry ->
-                                        new RootsQuestion.Asked(
-                                                entry.getKey(),
-                                                entry.getValue().epoch(),
-                                                leftOut(entry.getKey())))
+                        .map(entry ->
+                                new RootsQuestion.Asked(
+                                        entry.getKey(),
+                                        entry.getValue().epoch(),
+                                        leftOut(entry.getKey())))
                         .toList();
         return new RootsQuestion(asked, at, at == 0 ? "" : repairId, withSettledCells);
     }

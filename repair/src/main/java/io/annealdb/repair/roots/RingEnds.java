@@ -56,10 +56,8 @@ public final class RingEnds {
 
     void fenced(NodeId owner, RootsQuestion question) {
         question.shards()
-                .forEach(
-                        asked ->
-                                fences.computeIfAbsent(asked.shard(), shard -> new TreeSet<>())
-                                        .add(owner));
+                .forEach(asked ->
+                        fences.computeIfAbsent(asked.shard(), shard -> new TreeSet<>()).add(owner));
     }
 
     /**
@@ -71,29 +69,26 @@ public final class RingEnds {
     public Map<ShardId, Set<NodeId>> ended(Map<ShardId, RingEnd> rings) {
         Map<Notice, SortedMap<ShardId, Integer>> notices = new TreeMap<>(Notice.ORDER);
         Map<ShardId, Set<NodeId>> unconfirmed = new HashMap<>();
-        rings.forEach(
-                (shard, end) -> {
-                    unconfirmed.put(shard, new TreeSet<>());
-                    for (OwnerRoot root : end.last().roots().values()) {
-                        Notice notice =
-                                new Notice(
-                                        root.owner(),
-                                        end.whole().contains(root.owner()),
-                                        end.debtsPaidBefore());
-                        notices.computeIfAbsent(notice, first -> new TreeMap<>())
-                                .put(shard, root.loss());
-                    }
-                    fences.getOrDefault(shard, new TreeSet<>()).removeAll(end.last().live());
-                });
+        rings.forEach((shard, end) -> {
+            unconfirmed.put(shard, new TreeSet<>());
+            for (OwnerRoot root : end.last().roots().values()) {
+                Notice notice =
+                        new Notice(
+                                root.owner(),
+                                end.whole().contains(root.owner()),
+                                end.debtsPaidBefore());
+                notices.computeIfAbsent(notice, first -> new TreeMap<>()).put(shard, root.loss());
+            }
+            fences.getOrDefault(shard, new TreeSet<>()).removeAll(end.last().live());
+        });
         Map<Notice, PendingAnswer<Void>> sent = new LinkedHashMap<>();
         notices.forEach((notice, shards) -> sent.put(notice, send(notice, shards)));
-        sent.forEach(
-                (notice, answer) -> {
-                    Set<ShardId> left = unconfirmed(notice, notices.get(notice), answer);
-                    if (notice.whole()) {
-                        left.forEach(shard -> unconfirmed.get(shard).add(notice.owner()));
-                    }
-                });
+        sent.forEach((notice, answer) -> {
+            Set<ShardId> left = unconfirmed(notice, notices.get(notice), answer);
+            if (notice.whole()) {
+                left.forEach(shard -> unconfirmed.get(shard).add(notice.owner()));
+            }
+        });
         lift(rings.keySet());
         return unconfirmed;
     }
@@ -132,17 +127,15 @@ public final class RingEnds {
             }
             fences.remove(shard);
         }
-        byOwner.forEach(
-                (owner, shards) -> {
-                    for (int from = 0; from < shards.size(); from += LIFTED_AT_ONCE) {
-                        List<ShardId> some =
-                                shards.subList(
-                                        from, Math.min(shards.size(), from + LIFTED_AT_ONCE));
-                        if (!lift(owner, some)) {
-                            return; // it would not answer for the others either
-                        }
-                    }
-                });
+        byOwner.forEach((owner, shards) -> {
+            for (int from = 0; from < shards.size(); from += LIFTED_AT_ONCE) {
+                List<ShardId> some =
+                        shards.subList(from, Math.min(shards.size(), from + LIFTED_AT_ONCE));
+                if (!lift(owner, some)) {
+                    return; // it would not answer for the others either
+                }
+            }
+        });
     }
 
     private boolean lift(NodeId owner, List<ShardId> shards) {

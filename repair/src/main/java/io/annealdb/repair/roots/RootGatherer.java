@@ -69,10 +69,8 @@ public final class RootGatherer {
         Map<NodeId, OwnerRoots> answers = answers(order);
         answers.keySet().forEach(singly::answered);
         order.questions()
-                .forEach(
-                        (owner, question) ->
-                                answers.computeIfAbsent(
-                                        owner, failed -> askSingly(failed, question)));
+                .forEach((owner, question) ->
+                        answers.computeIfAbsent(owner, failed -> askSingly(failed, question)));
         return gatherings(order, answers);
     }
 
@@ -141,24 +139,20 @@ public final class RootGatherer {
         Map<NodeId, PendingAnswer<OwnerRoots>> pending = new HashMap<>();
         asked.forEach((owner, question) -> pending.put(owner, owners.askRoots(owner, question)));
         Map<NodeId, OwnerRoots> answers = new HashMap<>();
-        asked.forEach(
-                (owner, question) -> {
-                    try {
-                        OwnerRoots answer = pending.get(owner).receive();
-                        bytes += answer.messageBytes();
-                        answers.put(owner, answer);
-                    } catch (OwnerUnavailableException e) {
-                        if (!away.contains(owner)) {
-                            log.info(
-                                    "node {} does not answer for its roots: {}",
-                                    owner,
-                                    e.getMessage());
-                        }
-                    }
-                    if (question.fenced()) {
-                        ends.fenced(owner, question); // also if its answer was lost
-                    }
-                });
+        asked.forEach((owner, question) -> {
+            try {
+                OwnerRoots answer = pending.get(owner).receive();
+                bytes += answer.messageBytes();
+                answers.put(owner, answer);
+            } catch (OwnerUnavailableException e) {
+                if (!away.contains(owner)) {
+                    log.info("node {} does not answer for its roots: {}", owner, e.getMessage());
+                }
+            }
+            if (question.fenced()) {
+                ends.fenced(owner, question); // also if its answer was lost
+            }
+        });
         return answers;
     }
 }

@@ -57,11 +57,8 @@ public record Standing(
         return whole.isEmpty()
                 || certificate
                         .filter(some -> !some.open().equals(CellSet.ALL))
-                        .map(
-                                some ->
-                                        whole.stream()
-                                                .anyMatch(
-                                                        root -> root.settling().reaches(some.at())))
+                        .map(some ->
+                                whole.stream().anyMatch(root -> root.settling().reaches(some.at())))
                         .orElse(true);
     }
 
@@ -73,13 +70,12 @@ public record Standing(
         return whole.stream()
                 .filter(one -> whole.stream().noneMatch(other -> isBehind(one, other)))
                 .findFirst()
-                .or(
-                        () ->
-                                whole.stream()
-                                        .max(
-                                                Comparator.comparing(
-                                                        root -> root.settling().highest(),
-                                                        Long::compareUnsigned)))
+                .or(() ->
+                        whole.stream()
+                                .max(
+                                        Comparator.comparing(
+                                                root -> root.settling().highest(),
+                                                Long::compareUnsigned)))
                 .map(Standing::cells)
                 .orElseThrow();
     }

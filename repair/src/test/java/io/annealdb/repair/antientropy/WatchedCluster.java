@@ -121,21 +121,20 @@ final class WatchedCluster implements ClusterWatch, BackgroundJobs {
         Set<NodeId> living = new HashSet<>(OWNERS);
         living.removeAll(dead);
         return copies.keySet().stream()
-                .map(
-                        shard ->
-                                new ShardFacts(
-                                        shard,
-                                        ownerEpoch,
-                                        OWNERS,
-                                        living,
-                                        Optional.ofNullable(certificates.get(shard)),
-                                        debts.contains(shard),
-                                        lost.contains(shard),
-                                        hintBytes == 0 || dead.contains(OWNERS.get(2))
-                                                ? Map.of()
-                                                : Map.of(OWNERS.get(2), hintBytes),
-                                        suspected.contains(shard),
-                                        busy.contains(shard)))
+                .map(shard ->
+                        new ShardFacts(
+                                shard,
+                                ownerEpoch,
+                                OWNERS,
+                                living,
+                                Optional.ofNullable(certificates.get(shard)),
+                                debts.contains(shard),
+                                lost.contains(shard),
+                                hintBytes == 0 || dead.contains(OWNERS.get(2))
+                                        ? Map.of()
+                                        : Map.of(OWNERS.get(2), hintBytes),
+                                suspected.contains(shard),
+                                busy.contains(shard)))
                 .toList();
     }
 

@@ -26,11 +26,10 @@ class ReplicaCheckTest {
     private final List<String> asked = new ArrayList<>();
     private final Map<Hop, HopDifference> differences = new HashMap<>();
     private final ReplicaCheck check =
-            new ReplicaCheck(
-                    (shard, pair) -> {
-                        asked.add(pair.toString());
-                        return differences.getOrDefault(pair, HopDifference.NONE);
-                    });
+            new ReplicaCheck((shard, pair) -> {
+                asked.add(pair.toString());
+                return differences.getOrDefault(pair, HopDifference.NONE);
+            });
 
     private static OwnerRoot root(int node, long content, ReplicaHealth health) {
         ShardRoot root = new ShardRoot(new CellDigest(content, 0, 0, 1), 0);
@@ -91,10 +90,9 @@ class ReplicaCheckTest {
     @Test
     void anOwnerThatDiesDuringTheCheckIsUnreachable() {
         ReplicaCheck dying =
-                new ReplicaCheck(
-                        (shard, pair) -> {
-                            throw new OwnerUnavailableException(pair.to(), "gone");
-                        });
+                new ReplicaCheck((shard, pair) -> {
+                    throw new OwnerUnavailableException(pair.to(), "gone");
+                });
         ShardCheck incomplete =
                 dying.check(SHARD, OWNERS.subList(0, 2), roots(whole(1, 5), whole(2, 6)));
         assertThat(incomplete.unreachable()).containsExactly(new NodeId(1), new NodeId(2));

@@ -77,10 +77,9 @@ class JobPromiseTest {
     void aFailedHopIsNone() {
         cluster.write(0, 10, 1);
         cluster.startJob(1, false);
-        cluster.failing(
-                order -> {
-                    throw new IllegalStateException("disk full");
-                });
+        cluster.failing(order -> {
+            throw new IllegalStateException("disk full");
+        });
         cluster.run();
         assertThat(cluster.job().state()).isEqualTo(JobState.FAILED);
         assertThat(cluster.promises).containsExactly("within 240 s");

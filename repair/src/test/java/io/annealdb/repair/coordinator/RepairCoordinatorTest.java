@@ -155,10 +155,9 @@ class RepairCoordinatorTest {
             cluster.addShard(new ShardId(more), 2);
             cluster.write(new ShardId(more), 1);
         }
-        cluster.failing(
-                order -> {
-                    throw new IllegalStateException("the disk is full");
-                });
+        cluster.failing(order -> {
+            throw new IllegalStateException("the disk is full");
+        });
         cluster.startJob(1, false);
         assertThat(cluster.run().shards())
                 .allMatch(shard -> shard.note().contains("the disk is full"));
@@ -185,12 +184,11 @@ class RepairCoordinatorTest {
         TestCluster cluster = threeThatDiffer();
         cluster.startJob(1, false);
         int[] left = {2};
-        cluster.failing(
-                order -> {
-                    if (order.hop().from().value() == 2 && left[0]-- > 0) {
-                        throw new IllegalStateException("stream broken");
-                    }
-                });
+        cluster.failing(order -> {
+            if (order.hop().from().value() == 2 && left[0]-- > 0) {
+                throw new IllegalStateException("stream broken");
+            }
+        });
         assertThat(cluster.run().certified()).isTrue();
         assertThat(cluster.script).startsWith("hop 1→2 sent 10", "hop 2→3 failed");
         assertThat(cluster.hops())
@@ -202,10 +200,9 @@ class RepairCoordinatorTest {
     void aHopThatFailsForGoodFailsTheJobAndSaysWhy() {
         TestCluster cluster = threeThatDiffer();
         cluster.startJob(1, false);
-        cluster.failing(
-                order -> {
-                    throw new IllegalStateException("disk full on data-2");
-                });
+        cluster.failing(order -> {
+            throw new IllegalStateException("disk full on data-2");
+        });
         RepairJob job = cluster.run();
         assertThat(job.state()).isEqualTo(JobState.FAILED);
         assertThat(job.failure())
@@ -470,11 +467,10 @@ class RepairCoordinatorTest {
     void anInterruptedHopLeavesTheJobToTheNextLeader() {
         TestCluster cluster = threeThatDiffer();
         cluster.startJob(1, false);
-        cluster.failing(
-                order -> {
-                    Thread.currentThread().interrupt();
-                    throw new IllegalStateException("this meta node stops");
-                });
+        cluster.failing(order -> {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("this meta node stops");
+        });
         assertThatThrownBy(() -> cluster.coordinator().run(1))
                 .isInstanceOf(InterruptedException.class);
         assertThat(cluster.hops()).allMatch(hop -> hop.endsWith("planned"));

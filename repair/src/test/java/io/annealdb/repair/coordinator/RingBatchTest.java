@@ -137,23 +137,21 @@ class RingBatchTest {
 
         assertThat(job.state()).isEqualTo(JobState.DONE);
         assertThat(job.shards())
-                .allSatisfy(
-                        shard -> {
-                            assertThat(shard.absent()).containsExactly(new NodeId(2));
-                            assertThat(shard.equal()).containsExactly(new NodeId(1), new NodeId(3));
-                        });
+                .allSatisfy(shard -> {
+                    assertThat(shard.absent()).containsExactly(new NodeId(2));
+                    assertThat(shard.equal()).containsExactly(new NodeId(1), new NodeId(3));
+                });
         assertThat(cluster.hopsOrdered).as("two, the failed one, two for each shard").isEqualTo(23);
     }
 
     @Test
     void aShardWhoseHopsFailKeepsNoOtherFromItsCertificate() {
         TestCluster cluster = differing(5, 2);
-        cluster.failing(
-                hop -> {
-                    if (hop.shard().value() == 9) {
-                        throw new IllegalStateException("a broken block");
-                    }
-                });
+        cluster.failing(hop -> {
+            if (hop.shard().value() == 9) {
+                throw new IllegalStateException("a broken block");
+            }
+        });
 
         RepairJob job = repair(cluster);
 
@@ -269,13 +267,9 @@ class RingBatchTest {
         RepairJob job = cluster.run();
         assertThat(uncertified(job)).isEmpty();
         assertThat(job.shards())
-                .allSatisfy(
-                        shard ->
-                                assertThat(
-                                                shard.hops().stream()
-                                                        .mapToLong(HopReport::pointsSent)
-                                                        .sum())
-                                        .isOne());
+                .allSatisfy(shard ->
+                        assertThat(shard.hops().stream().mapToLong(HopReport::pointsSent).sum())
+                                .isOne());
     }
 
     @Test

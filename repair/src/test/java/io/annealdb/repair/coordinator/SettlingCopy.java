@@ -56,13 +56,12 @@ final class SettlingCopy {
         CellSet.Builder open = CellSet.builder();
         if (at != 0) {
             replica.visible()
-                    .forEach(
-                            (place, held) -> {
-                                if (held.stamp().hlc() > at) {
-                                    int window = ModelReplica.GRID.window(place.time());
-                                    open.addWindows(window, window);
-                                }
-                            });
+                    .forEach((place, held) -> {
+                        if (held.stamp().hlc() > at) {
+                            int window = ModelReplica.GRID.window(place.time());
+                            open.addWindows(window, window);
+                        }
+                    });
         }
         return open.build();
     }
@@ -77,19 +76,17 @@ final class SettlingCopy {
     /** Takes settled cells for its own, and forgets the deletes that have settled thereby. */
     void take(SettledCells more) {
         settled = settled.max(more);
-        replica.purge(
-                delete -> {
-                    for (int window = 0; window < GridGeometry.WINDOWS; window++) {
-                        boolean touched =
-                                delete.minTime() <= ModelReplica.GRID.windowLast(window)
-                                        && delete.maxTime()
-                                                >= ModelReplica.GRID.windowStart(window);
-                        if (touched && settled.at(window, 0) < delete.stamp().hlc()) {
-                            return false;
-                        }
-                    }
-                    return true;
-                });
+        replica.purge(delete -> {
+            for (int window = 0; window < GridGeometry.WINDOWS; window++) {
+                boolean touched =
+                        delete.minTime() <= ModelReplica.GRID.windowLast(window)
+                                && delete.maxTime() >= ModelReplica.GRID.windowStart(window);
+                if (touched && settled.at(window, 0) < delete.stamp().hlc()) {
+                    return false;
+                }
+            }
+            return true;
+        });
     }
 
     /** All of it is gone. */

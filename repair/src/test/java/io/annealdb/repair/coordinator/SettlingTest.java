@@ -207,10 +207,9 @@ class SettlingTest {
         }
         TestCluster cluster = equalThree();
         cluster.write(200, 210, 2);
-        cluster.failing(
-                order -> {
-                    throw new IllegalStateException("disk full");
-                });
+        cluster.failing(order -> {
+            throw new IllegalStateException("disk full");
+        });
         assertThat(cluster.run().state()).isEqualTo(JobState.FAILED);
         assertThat(cluster.fences()).isEmpty();
     }
@@ -448,10 +447,9 @@ class SettlingTest {
     /** Each owner answers with one more point above R than the one before it. */
     private static void writeBetweenAnswers(TestCluster cluster) {
         int[] asked = {0};
-        cluster.whileAsked(
-                () -> {
-                    assertThat(++asked[0]).as("questions").isLessThan(200);
-                    cluster.write(900, late(cluster, asked[0]), 1, 2);
-                });
+        cluster.whileAsked(() -> {
+            assertThat(++asked[0]).as("questions").isLessThan(200);
+            cluster.write(900, late(cluster, asked[0]), 1, 2);
+        });
     }
 }

@@ -483,13 +483,9 @@ final class TestCluster implements Owners, ShardOwners, JobJournal, JobListener 
     @Override
     public Optional<OwnerSet> ownersOf(ShardId shard) {
         return Optional.ofNullable(copies.get(shard))
-                .map(
-                        all ->
-                                new OwnerSet(
-                                        epochs.get(shard),
-                                        List.copyOf(all.keySet()),
-                                        coming,
-                                        leaving));
+                .map(all ->
+                        new OwnerSet(
+                                epochs.get(shard), List.copyOf(all.keySet()), coming, leaving));
     }
 
     @Override

@@ -132,19 +132,17 @@ class HopSourceTest {
         Map<Place, Held> there = bWithDeletes.visible();
         aWithDeletes
                 .visible()
-                .forEach(
-                        (place, held) -> {
-                            Held other = there.get(place);
-                            boolean loses =
-                                    other == null
-                                            || other.stamp().compareTo(held.stamp()) < 0
-                                            || other.stamp().equals(held.stamp())
-                                                    && !other.equals(held);
-                            if (loses) {
-                                lacking.add(place + " " + held.stamp());
-                                points.add(place.series() + " " + place.time());
-                            }
-                        });
+                .forEach((place, held) -> {
+                    Held other = there.get(place);
+                    boolean loses =
+                            other == null
+                                    || other.stamp().compareTo(held.stamp()) < 0
+                                    || other.stamp().equals(held.stamp()) && !other.equals(held);
+                    if (loses) {
+                        lacking.add(place + " " + held.stamp());
+                        points.add(place.series() + " " + place.time());
+                    }
+                });
         LocalSuccessor successor = LocalSuccessor.of(b);
         HopReport report = source(a, successor).run();
         assertThat(valuesOf(successor.pushed)).isEqualTo(lacking);
@@ -197,14 +195,12 @@ class HopSourceTest {
         Map<Place, Held> there = b.visible();
         Set<String> told = new HashSet<>();
         source(a, LocalSuccessor.of(b))
-                .dryRun(
-                        value -> {
-                            Place place = new Place(value.series(), value.time(), value.field());
-                            assertThat(told.add(place + " " + value.stamp())).isTrue();
-                            assertThat(value.theirs())
-                                    .isEqualTo(
-                                            Optional.ofNullable(there.get(place)).map(Held::stamp));
-                        });
+                .dryRun(value -> {
+                    Place place = new Place(value.series(), value.time(), value.field());
+                    assertThat(told.add(place + " " + value.stamp())).isTrue();
+                    assertThat(value.theirs())
+                            .isEqualTo(Optional.ofNullable(there.get(place)).map(Held::stamp));
+                });
         LocalSuccessor successor = LocalSuccessor.of(b);
         source(a, successor).run();
         assertThat(told).isEqualTo(valuesOf(successor.pushed));

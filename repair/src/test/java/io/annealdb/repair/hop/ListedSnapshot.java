@@ -46,11 +46,10 @@ abstract class ListedSnapshot implements ReplicaSnapshot {
     private SeriesSums sums(int window, int bucket, SliceSet slices) {
         Map<SeriesKey, CellDigest> sums = series(window, bucket);
         if (!slices.isAll()) {
-            sums.replaceAll(
-                    (key, whole) ->
-                            slices.spans(grid, window).stream()
-                                    .map(span -> leaf(key, span.first(), span.last()).digest())
-                                    .reduce(CellDigest.EMPTY, CellDigest::plus));
+            sums.replaceAll((key, whole) ->
+                    slices.spans(grid, window).stream()
+                            .map(span -> leaf(key, span.first(), span.last()).digest())
+                            .reduce(CellDigest.EMPTY, CellDigest::plus));
             sums.values().removeIf(CellDigest.EMPTY::equals);
         }
         return ListedSums.of(hash, sums);
@@ -124,14 +123,13 @@ abstract class ListedSnapshot implements ReplicaSnapshot {
         return series(window, bucket).keySet().stream()
                 .sorted()
                 .map(key -> leaf(key, grid.windowStart(window), grid.windowLast(window)))
-                .map(
-                        leaf ->
-                                new SeriesCount(
-                                        leaf.series(),
-                                        leaf.size(),
-                                        leaf.valueCount(),
-                                        leaf.rows().minTime(),
-                                        leaf.rows().maxTime()))
+                .map(leaf ->
+                        new SeriesCount(
+                                leaf.series(),
+                                leaf.size(),
+                                leaf.valueCount(),
+                                leaf.rows().minTime(),
+                                leaf.rows().maxTime()))
                 .toList();
     }
 

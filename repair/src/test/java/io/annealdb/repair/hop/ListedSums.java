@@ -19,11 +19,10 @@ final class ListedSums {
             SeriesKey key = keys.get(number);
             out.add(number, hash.series(key).low(), sums.get(key));
         }
-        return out.build(
-                (numbers, visitor) -> {
-                    for (int number : numbers) {
-                        visitor.accept(keys.get(number), number);
-                    }
-                });
+        return out.build((numbers, visitor) -> {
+            for (int number : numbers) {
+                visitor.accept(keys.get(number), number);
+            }
+        });
     }
 }

@@ -148,15 +148,13 @@ public final class ModelReplica implements ShardReplica {
     public void purge(Predicate<Delete> settled) {
         List<Delete> gone = deletes.stream().filter(settled).toList();
         values.entrySet()
-                .removeIf(
-                        entry ->
-                                gone.stream()
-                                        .anyMatch(
-                                                delete ->
-                                                        delete.hides(
-                                                                entry.getKey().series,
-                                                                entry.getKey().time,
-                                                                entry.getValue().stamp)));
+                .removeIf(entry ->
+                        gone.stream()
+                                .anyMatch(delete ->
+                                        delete.hides(
+                                                entry.getKey().series,
+                                                entry.getKey().time,
+                                                entry.getValue().stamp)));
         gone.forEach(deletes::remove);
     }
 
@@ -175,13 +173,11 @@ public final class ModelReplica implements ShardReplica {
             return new TreeMap<>(values);
         }
         NavigableMap<Place, Held> visible = new TreeMap<>();
-        values.forEach(
-                (place, held) -> {
-                    if (deletes.stream()
-                            .noneMatch(d -> d.hides(place.series, place.time, held.stamp))) {
-                        visible.put(place, held);
-                    }
-                });
+        values.forEach((place, held) -> {
+            if (deletes.stream().noneMatch(d -> d.hides(place.series, place.time, held.stamp))) {
+                visible.put(place, held);
+            }
+        });
         return visible;
     }
 
@@ -235,24 +231,23 @@ public final class ModelReplica implements ShardReplica {
             this.subcells = subcellBits == 0 ? null : SubcellSums.ofBits(subcellBits);
             this.deletes = deletes;
             this.settled = settled;
-            visible.forEach(
-                    (place, held) -> {
-                        int window = GRID.window(place.time);
-                        var series = HASH.series(place.series);
-                        leaves.computeIfAbsent(new Name(place.series, window), n -> new TreeMap<>())
-                                .put(place, held);
-                        CellDigest digest = digest(place, held, series);
-                        if (subcells != null) {
-                            subcells.add(window, series.high(), digest.version());
-                        }
-                        Cell cell = new Cell(window, GridGeometry.bucket(series));
-                        cells.computeIfAbsent(cell, c -> new TreeMap<>())
-                                .merge(place.series, digest, CellDigest::plus);
-                        grid.set(
-                                cell.window(),
-                                cell.bucket(),
-                                grid.cell(cell.window(), cell.bucket()).plus(digest));
-                    });
+            visible.forEach((place, held) -> {
+                int window = GRID.window(place.time);
+                var series = HASH.series(place.series);
+                leaves.computeIfAbsent(new Name(place.series, window), n -> new TreeMap<>())
+                        .put(place, held);
+                CellDigest digest = digest(place, held, series);
+                if (subcells != null) {
+                    subcells.add(window, series.high(), digest.version());
+                }
+                Cell cell = new Cell(window, GridGeometry.bucket(series));
+                cells.computeIfAbsent(cell, c -> new TreeMap<>())
+                        .merge(place.series, digest, CellDigest::plus);
+                grid.set(
+                        cell.window(),
+                        cell.bucket(),
+                        grid.cell(cell.window(), cell.bucket()).plus(digest));
+            });
         }
 
         private static CellDigest digest(Place place, Held held, ItemHash.SeriesHash series) {
@@ -349,14 +344,12 @@ public final class ModelReplica implements ShardReplica {
                     new TreeMap<>(Comparator.comparing(Row::time).thenComparing(Row::stamp));
             NavigableMap<Place, Held> leaf =
                     leaves.getOrDefault(new Name(series, GRID.window(first)), new TreeMap<>());
-            leaf.forEach(
-                    (place, held) -> {
-                        if (first <= place.time && place.time <= last) {
-                            rows.computeIfAbsent(
-                                            new Row(place.time, held.stamp), r -> new ArrayList<>())
-                                    .add(place);
-                        }
-                    });
+            leaf.forEach((place, held) -> {
+                if (first <= place.time && place.time <= last) {
+                    rows.computeIfAbsent(new Row(place.time, held.stamp), r -> new ArrayList<>())
+                            .add(place);
+                }
+            });
             Rows.Builder out = Rows.builder();
             long lastTime = first;
             for (Map.Entry<Row, List<Place>> each : rows.entrySet()) {

@@ -92,28 +92,24 @@ class PreviewedRingTest {
 
     private Map<NodeId, OwnerRoot> roots() {
         Map<NodeId, OwnerRoot> roots = new TreeMap<>();
-        nodes.forEach(
-                (node, replica) ->
-                        roots.put(
-                                node,
-                                new OwnerRoot(node, replica.health(), replica.root(), 0, 0, "")));
+        nodes.forEach((node, replica) ->
+                roots.put(node, new OwnerRoot(node, replica.health(), replica.root(), 0, 0, "")));
         return roots;
     }
 
     private Rows versions(NodeId owner, Map<SeriesKey, long[]> asked) {
         Rows.Builder out = Rows.builder();
         try (ModelReplica.Snapshot snapshot = nodes.get(owner).snapshot()) {
-            asked.forEach(
-                    (series, times) -> {
-                        for (long time : times) {
-                            Rows rows =
-                                    snapshot.versions(
-                                            series, time, time, Integer.MAX_VALUE, Long.MAX_VALUE);
-                            for (int row = 0; row < rows.size(); row++) {
-                                out.add(rows, row);
-                            }
-                        }
-                    });
+            asked.forEach((series, times) -> {
+                for (long time : times) {
+                    Rows rows =
+                            snapshot.versions(
+                                    series, time, time, Integer.MAX_VALUE, Long.MAX_VALUE);
+                    for (int row = 0; row < rows.size(); row++) {
+                        out.add(rows, row);
+                    }
+                }
+            });
         }
         return out.build();
     }
@@ -166,18 +162,16 @@ class PreviewedRingTest {
         Set<Place> differing = new HashSet<>();
         for (ModelReplica replica : nodes.values()) {
             Map<Place, Held> visible = replica.visible();
-            left.forEach(
-                    (place, held) -> {
-                        if (!held.equals(visible.get(place))) {
-                            differing.add(place);
-                        }
-                    });
-            visible.forEach(
-                    (place, held) -> {
-                        if (!held.equals(left.get(place))) {
-                            differing.add(place);
-                        }
-                    });
+            left.forEach((place, held) -> {
+                if (!held.equals(visible.get(place))) {
+                    differing.add(place);
+                }
+            });
+            visible.forEach((place, held) -> {
+                if (!held.equals(left.get(place))) {
+                    differing.add(place);
+                }
+            });
         }
         assertThat(told).isEqualTo(differing);
     }

@@ -240,10 +240,8 @@ class SliceExchangeTest {
         ItemHash hash = new ItemHash(ModelReplica.GRID.key());
         int[] ofOneCell =
                 IntStream.iterate(0, each -> each + 1)
-                        .filter(
-                                i ->
-                                        GridGeometry.bucket(hash.series(RandomReplicas.series(i)))
-                                                == 0)
+                        .filter(i ->
+                                GridGeometry.bucket(hash.series(RandomReplicas.series(i))) == 0)
                         .limit(1_280)
                         .toArray();
         for (int i = 0; i < ofOneCell.length; i++) {

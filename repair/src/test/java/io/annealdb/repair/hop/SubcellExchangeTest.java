@@ -124,13 +124,12 @@ class SubcellExchangeTest {
     void cellsStayWholeOnceTheSuccessorHasOtherSums() throws IOException {
         IntStream.range(0, 10).forEach(window -> write(window, 1_000, 10, 1));
 
-        repair(
-                to -> {
-                    if (sketches.size() == 2) {
-                        successor.sumSubcells(12);
-                        to.answers.close();
-                    }
-                });
+        repair(to -> {
+            if (sketches.size() == 2) {
+                successor.sumSubcells(12);
+                to.answers.close();
+            }
+        });
 
         assertThat(wholeCellsOf(0)).isLessThan(GridGeometry.BUCKETS);
         assertThat(wholeCellsOf(9)).isEqualTo(GridGeometry.BUCKETS);

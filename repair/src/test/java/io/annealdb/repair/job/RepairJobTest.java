@@ -141,19 +141,18 @@ class RepairJobTest {
 
     @Test
     void aShardIsNotCertifiedBeforeItsEnd() {
-        assertThatThrownBy(
-                        () ->
-                                new ShardRepair(
-                                        new ShardId(7),
-                                        Optional.empty(),
-                                        List.of(),
-                                        true,
-                                        0,
-                                        false,
-                                        List.of(),
-                                        List.of(),
-                                        "",
-                                        0))
+        assertThatThrownBy(() ->
+                        new ShardRepair(
+                                new ShardId(7),
+                                Optional.empty(),
+                                List.of(),
+                                true,
+                                0,
+                                false,
+                                List.of(),
+                                List.of(),
+                                "",
+                                0))
                 .hasMessageContaining("certified before its end");
     }
 

@@ -33,13 +33,12 @@ final class S3Input extends InputStream {
         return connection.ask(
                 Right.READ,
                 client ->
-                        client.getObject(
-                                of -> {
-                                    of.bucket(connection.place().bucket()).key(key);
-                                    if (start > 0) {
-                                        of.range("bytes=" + start + "-");
-                                    }
-                                }));
+                        client.getObject(of -> {
+                            of.bucket(connection.place().bucket()).key(key);
+                            if (start > 0) {
+                                of.range("bytes=" + start + "-");
+                            }
+                        }));
     }
 
     @Override

@@ -84,10 +84,9 @@ public final class S3Store implements BackupStore {
                         Right.LIST_UPLOADS,
                         client ->
                                 client
-                                        .listMultipartUploadsPaginator(
-                                                list ->
-                                                        list.bucket(place.bucket())
-                                                                .prefix(place.key(folder) + "/"))
+                                        .listMultipartUploadsPaginator(list ->
+                                                list.bucket(place.bucket())
+                                                        .prefix(place.key(folder) + "/"))
                                         .uploads()
                                         .stream()
                                         .toList());

@@ -99,22 +99,19 @@ final class S3Upload implements BackupStore.Upload {
     @Override
     public void finish() throws IOException {
         if (id.isEmpty()) {
-            send(
-                    (client, body) ->
-                            client.putObject(
-                                    of -> of.bucket(bucket).key(key).contentMD5(md5()), body));
+            send((client, body) ->
+                    client.putObject(of -> of.bucket(bucket).key(key).contentMD5(md5()), body));
             return;
         }
         sendPart();
         connection.ask(
                 Right.WRITE,
                 client ->
-                        client.completeMultipartUpload(
-                                of ->
-                                        of.bucket(bucket)
-                                                .key(key)
-                                                .uploadId(id)
-                                                .multipartUpload(parts -> parts.parts(sent))));
+                        client.completeMultipartUpload(of ->
+                                of.bucket(bucket)
+                                        .key(key)
+                                        .uploadId(id)
+                                        .multipartUpload(parts -> parts.parts(sent))));
         id = "";
     }
 
@@ -129,10 +126,7 @@ final class S3Upload implements BackupStore.Upload {
         connection.ask(
                 Right.ABORT,
                 client ->
-                        client.abortMultipartUpload(
-                                of ->
-                                        of.bucket(connection.place().bucket())
-                                                .key(key)
-                                                .uploadId(id)));
+                        client.abortMultipartUpload(of ->
+                                of.bucket(connection.place().bucket()).key(key).uploadId(id)));
     }
 }

@@ -77,13 +77,12 @@ public final class S3Server implements AutoCloseable {
                     .atMost(Duration.ofMinutes(5))
                     .pollDelay(Duration.ZERO)
                     .ignoreExceptionsInstanceOf(SdkClientException.class)
-                    .until(
-                            () -> {
-                                if (!process.isAlive()) {
-                                    throw new AssertionError("the S3 server has ended");
-                                }
-                                return client.createBucket(bucket -> bucket.bucket(name)) != null;
-                            });
+                    .until(() -> {
+                        if (!process.isAlive()) {
+                            throw new AssertionError("the S3 server has ended");
+                        }
+                        return client.createBucket(bucket -> bucket.bucket(name)) != null;
+                    });
         }
     }
 

@@ -160,13 +160,12 @@ class S3StoreIT {
                         .statusCode(status)
                         .awsErrorDetails(AwsErrorDetails.builder().errorCode(code).build())
                         .build();
-        assertThatThrownBy(
-                        () ->
-                                connection.ask(
-                                        S3Connection.Right.WRITE,
-                                        client -> {
-                                            throw answer;
-                                        }))
+        assertThatThrownBy(() ->
+                        connection.ask(
+                                S3Connection.Right.WRITE,
+                                client -> {
+                                    throw answer;
+                                }))
                 .isInstanceOf(CommandFailure.class)
                 .hasMessageContainingAll(code, words);
     }

@@ -47,13 +47,9 @@ class WatchedBodyTest {
             byte[] part = new byte[2 * S3Upload.PART_BYTES];
             WatchedBody watched = new WatchedBody(part, part.length, Duration.ofSeconds(1));
 
-            assertThatThrownBy(
-                            () ->
-                                    watched.sendBy(
-                                            body ->
-                                                    client.putObject(
-                                                            of -> of.bucket("bucket").key("k"),
-                                                            body)))
+            assertThatThrownBy(() ->
+                            watched.sendBy(body ->
+                                    client.putObject(of -> of.bucket("bucket").key("k"), body)))
                     .hasRootCauseMessage("it takes no more of an upload");
             frozen.join().close();
         }

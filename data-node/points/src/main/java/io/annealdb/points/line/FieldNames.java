@@ -68,11 +68,10 @@ final class FieldNames {
         List<Shape.Column> stored = new ArrayList<>();
         int[] columns = new int[line.size()];
         Arrays.fill(columns, FieldName.NO_COLUMN);
-        lastOf.forEach(
-                (name, field) -> {
-                    columns[field] = stored.size();
-                    stored.add(new Shape.Column(name, line.type(field)));
-                });
+        lastOf.forEach((name, field) -> {
+            columns[field] = stored.size();
+            stored.add(new Shape.Column(name, line.type(field)));
+        });
         return new FieldNames(line, columns, new Shape(stored), repeatsName);
     }
 

@@ -182,16 +182,15 @@ final class LineParser {
     private String likelyPrecision(long units) {
         return precision
                 .likelyFor(units, defaultTime)
-                .map(
-                        likely ->
-                                ". It was read with precision="
-                                        + precision.influxName()
-                                        + "; as "
-                                        + likely.name().toLowerCase(Locale.ROOT)
-                                        + "s it is "
-                                        + Instant.EPOCH.plusNanos(units * likely.nanos())
-                                        + ": write with precision="
-                                        + likely.influxName())
+                .map(likely ->
+                        ". It was read with precision="
+                                + precision.influxName()
+                                + "; as "
+                                + likely.name().toLowerCase(Locale.ROOT)
+                                + "s it is "
+                                + Instant.EPOCH.plusNanos(units * likely.nanos())
+                                + ": write with precision="
+                                + likely.influxName())
                 .orElse("");
     }
 

@@ -170,12 +170,11 @@ public final class ClusterTime implements InstantSource {
 
     private List<Long> clocks(Kind kind, long now) {
         List<Long> all = new ArrayList<>();
-        readings.forEach(
-                (who, clock) -> {
-                    if (who.kind() == kind && now - clock.at() <= READING_MILLIS_MAX) {
-                        all.add(clock.ahead());
-                    }
-                });
+        readings.forEach((who, clock) -> {
+            if (who.kind() == kind && now - clock.at() <= READING_MILLIS_MAX) {
+                all.add(clock.ahead());
+            }
+        });
         return all;
     }
 }

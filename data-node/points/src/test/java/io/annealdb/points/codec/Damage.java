@@ -45,12 +45,8 @@ final class Damage {
                     .as("cut to %s of %s bytes", to, bytes.length)
                     .isInstanceOf(MalformedException.class);
         }
-        assertThatThrownBy(
-                        () ->
-                                decoder.decode(
-                                        Arrays.copyOf(bytes, bytes.length + 1),
-                                        0,
-                                        bytes.length + 1))
+        assertThatThrownBy(() ->
+                        decoder.decode(Arrays.copyOf(bytes, bytes.length + 1), 0, bytes.length + 1))
                 .isInstanceOf(MalformedException.class);
     }
 }

@@ -24,15 +24,14 @@ class ZstdFramesTest {
     void framesOfAnyLevelAndThreadAreThoseOfANewContext() {
         IntStream.range(0, 200)
                 .parallel()
-                .forEach(
-                        seed -> {
-                            byte[] plain = text(seed);
-                            int level = 1 + seed % 3;
-                            byte[] frame = ZstdFrames.compress(plain, level);
-                            assertThat(frame).isEqualTo(Zstd.compress(plain, level));
-                            assertThat(ZstdFrames.decompress(frame, 0, frame.length, plain.length))
-                                    .isEqualTo(plain);
-                        });
+                .forEach(seed -> {
+                    byte[] plain = text(seed);
+                    int level = 1 + seed % 3;
+                    byte[] frame = ZstdFrames.compress(plain, level);
+                    assertThat(frame).isEqualTo(Zstd.compress(plain, level));
+                    assertThat(ZstdFrames.decompress(frame, 0, frame.length, plain.length))
+                            .isEqualTo(plain);
+                });
     }
 
     @Test

@@ -125,10 +125,9 @@ class ItemHashTest {
     private List<String> faults(int trials) {
         List<String> faults = new ArrayList<>();
         contentChanges()
-                .forEach(
-                        (name, change) -> {
-                            count(name, change, trials, true, faults);
-                        });
+                .forEach((name, change) -> {
+                    count(name, change, trials, true, faults);
+                });
         count("other stamp", this::otherStamp, trials, false, faults);
         count("swap of two stamps", this::swapOfStamps, trials, false, faults);
         return faults;

@@ -101,16 +101,15 @@ class GroupedWorkTest {
                         });
         for (int caller = 0; caller < 4; caller++) {
             boolean waits = caller % 2 == 0;
-            callers.execute(
-                    () -> {
-                        for (int i = 0; i < 20_000; i++) {
-                            if (waits) {
-                                shared.addOrDo(i % 5, 1);
-                            } else {
-                                shared.add(i % 5, 1);
-                            }
-                        }
-                    });
+            callers.execute(() -> {
+                for (int i = 0; i < 20_000; i++) {
+                    if (waits) {
+                        shared.addOrDo(i % 5, 1);
+                    } else {
+                        shared.add(i % 5, 1);
+                    }
+                }
+            });
         }
         callers.shutdown();
         assertThat(callers.awaitTermination(30, TimeUnit.SECONDS)).isTrue();

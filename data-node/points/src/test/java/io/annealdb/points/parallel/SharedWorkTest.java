@@ -16,11 +16,10 @@ class SharedWorkTest {
         List<Callable<Integer>> parts = new ArrayList<>();
         for (int part = 0; part < 200; part++) {
             int number = part;
-            parts.add(
-                    () -> {
-                        done.incrementAndGet();
-                        return number;
-                    });
+            parts.add(() -> {
+                done.incrementAndGet();
+                return number;
+            });
         }
         SharedWork<Integer> work = new SharedWork<>(parts);
         Thread helper = new Thread(work::help);

@@ -22,12 +22,11 @@ class WorkAheadTest {
         AtomicInteger done = new AtomicInteger();
         var work =
                 IntStream.range(0, pieces)
-                        .<Callable<Integer>>mapToObj(
-                                number ->
-                                        () -> {
-                                            done.incrementAndGet();
-                                            return number;
-                                        })
+                        .<Callable<Integer>>mapToObj(number ->
+                                () -> {
+                                    done.incrementAndGet();
+                                    return number;
+                                })
                         .iterator();
         List<Integer> results = new ArrayList<>();
         new WorkAhead<>(work, 3, helpers).forEachRemaining(results::add);

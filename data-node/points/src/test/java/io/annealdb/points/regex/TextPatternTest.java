@@ -57,11 +57,10 @@ class TextPatternTest {
                 if (ours.find(text)) {
                     assertThat(ours.prefixes())
                             .as("seed %d: %s in \"%s\"", seed, pattern, text)
-                            .anyMatch(
-                                    prefix ->
-                                            prefix.whole()
-                                                    ? text.equals(prefix.text())
-                                                    : text.startsWith(prefix.text()));
+                            .anyMatch(prefix ->
+                                    prefix.whole()
+                                            ? text.equals(prefix.text())
+                                            : text.startsWith(prefix.text()));
                 }
             }
         }

@@ -105,11 +105,10 @@ public final class ContinuousQuery {
 
     private boolean isReadBy(SelectStatement select) {
         return select.sources().stream()
-                .anyMatch(
-                        source ->
-                                source instanceof Source.Subquery inner
-                                        ? isReadBy(inner.select())
-                                        : writes((Source.Measurement) source));
+                .anyMatch(source ->
+                        source instanceof Source.Subquery inner
+                                ? isReadBy(inner.select())
+                                : writes((Source.Measurement) source));
     }
 
     private boolean writes(Source.Measurement read) {

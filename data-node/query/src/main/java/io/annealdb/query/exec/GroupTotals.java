@@ -512,11 +512,8 @@ public final class GroupTotals implements RowSink, AutoCloseable {
     public Optional<ValueRank> valueRank(GroupKey group, Aggregate call) {
         return stretches(group).stream()
                 .findFirst()
-                .flatMap(
-                        stretch ->
-                                stretch.states()
-                                        .results()
-                                        .valueRank(stretch.group(), indexOf(call)));
+                .flatMap(stretch ->
+                        stretch.states().results().valueRank(stretch.group(), indexOf(call)));
     }
 
     /** As {@link GroupResults#rows}; empty for a group with too many buckets for memory. */

@@ -51,17 +51,15 @@ public final class QuantileRanges {
 
     public byte[] encode() {
         ByteWriter out = new ByteWriter(keyBytes + 4 * Long.BYTES * ranges);
-        groups.forEach(
-                (group, cells) -> {
-                    out.writeBlock(group.array());
-                    out.writeUnsigned(cells.size());
-                    cells.forEach(
-                            (cell, some) -> {
-                                out.writeLong(cell.start);
-                                out.writeUnsigned(cell.call);
-                                some.write(out);
-                            });
-                });
+        groups.forEach((group, cells) -> {
+            out.writeBlock(group.array());
+            out.writeUnsigned(cells.size());
+            cells.forEach((cell, some) -> {
+                out.writeLong(cell.start);
+                out.writeUnsigned(cell.call);
+                some.write(out);
+            });
+        });
         return out.toBytes();
     }
 

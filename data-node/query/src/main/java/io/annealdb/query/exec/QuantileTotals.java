@@ -42,12 +42,11 @@ public final class QuantileTotals {
     /** For a second pass. */
     public QuantileRanges ranges() {
         QuantileRanges ranges = new QuantileRanges();
-        forEachCell(
-                (group, cell, state, slot, some) -> {
-                    state.rangesOf(slot, Quantiles.of(some.calls()))
-                            .ifPresent(found -> ranges.put(group, cell, found));
-                    return !ranges.isFull();
-                });
+        forEachCell((group, cell, state, slot, some) -> {
+            state.rangesOf(slot, Quantiles.of(some.calls()))
+                    .ifPresent(found -> ranges.put(group, cell, found));
+            return !ranges.isFull();
+        });
         return ranges;
     }
 

@@ -169,12 +169,9 @@ final class RowCondition {
         }
         if (expr instanceof Expr.Call call) {
             return MathFunction.named(call.name())
-                    .map(
-                            function ->
-                                    ColumnArithmetic.of(
-                                            function,
-                                            Each.map(call.arguments(), this::values),
-                                            run.size()))
+                    .map(function ->
+                            ColumnArithmetic.of(
+                                    function, Each.map(call.arguments(), this::values), run.size()))
                     .orElse(Column.MISSING); // now(), which no value compares with
         }
         if (expr instanceof Expr.Binary binary) {

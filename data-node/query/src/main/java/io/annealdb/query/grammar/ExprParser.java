@@ -212,10 +212,8 @@ final class ExprParser {
             case SPAN -> {
                 long ns =
                         Literals.duration(token.text())
-                                .orElseThrow(
-                                        () ->
-                                                SyntaxErrors.bare(
-                                                        Literals.durationProblem(token.text())));
+                                .orElseThrow(() ->
+                                        SyntaxErrors.bare(Literals.durationProblem(token.text())));
                 yield new Expr.DurationLiteral(negative ? -ns : ns);
             }
             default -> integer(token, negative);

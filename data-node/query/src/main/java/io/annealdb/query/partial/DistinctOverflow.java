@@ -52,11 +52,10 @@ abstract sealed class DistinctOverflow permits NumberOverflow, TextOverflow {
     /** Some hundredths too few. */
     private int estimateDistinct() {
         long[] bitmap = new long[1 + held() / (Long.SIZE / BITS_A_VALUE)];
-        forEachHeldHash(
-                hash -> {
-                    int word = (int) ((hash >>> Integer.SIZE) * bitmap.length >>> Integer.SIZE);
-                    bitmap[word] |= 1L << hash;
-                });
+        forEachHeldHash(hash -> {
+            int word = (int) ((hash >>> Integer.SIZE) * bitmap.length >>> Integer.SIZE);
+            bitmap[word] |= 1L << hash;
+        });
         int distinct = 0;
         for (long word : bitmap) {
             distinct += Long.bitCount(word);

@@ -77,11 +77,10 @@ final class FewPoints {
         }
         out.writeUnsigned(places(slot).count());
         places(slot)
-                .forEach(
-                        i -> {
-                            out.writeLong(times[i]);
-                            out.writeLong(Double.doubleToRawLongBits(values[i]));
-                        });
+                .forEach(i -> {
+                    out.writeLong(times[i]);
+                    out.writeLong(Double.doubleToRawLongBits(values[i]));
+                });
     }
 
     /** Reads what was written of a slot that has points. */

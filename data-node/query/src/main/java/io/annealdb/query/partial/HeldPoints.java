@@ -125,12 +125,11 @@ final class HeldPoints {
     /** How many points have a number. */
     long countOf(long number) {
         long[] count = {0};
-        forEachNumbers(
-                (some, size) -> {
-                    for (int i = 0; i < size; i++) {
-                        count[0] += some[i] == number ? 1 : 0;
-                    }
-                });
+        forEachNumbers((some, size) -> {
+            for (int i = 0; i < size; i++) {
+                count[0] += some[i] == number ? 1 : 0;
+            }
+        });
         return count[0];
     }
 

@@ -56,22 +56,20 @@ final class NumberOverflow extends DistinctOverflow {
 
     @Override
     protected void forEachHeldHash(LongConsumer visitor) {
-        listed.forEachHeld(
-                (numbers, times, count) -> {
-                    for (int index = 0; index < count; index++) {
-                        visitor.accept(ItemHash.mix(numbers[index]));
-                    }
-                });
+        listed.forEachHeld((numbers, times, count) -> {
+            for (int index = 0; index < count; index++) {
+                visitor.accept(ItemHash.mix(numbers[index]));
+            }
+        });
     }
 
     @Override
     protected void moveHeldTo(DistinctTable table, int slot) {
-        listed.forEachHeld(
-                (numbers, times, count) -> {
-                    for (int index = 0; index < count; index++) {
-                        table.add(slot, numbers[index], 1, times[index], times[index]);
-                    }
-                });
+        listed.forEachHeld((numbers, times, count) -> {
+            for (int index = 0; index < count; index++) {
+                table.add(slot, numbers[index], 1, times[index], times[index]);
+            }
+        });
         listed.dropHeld();
     }
 
@@ -128,12 +126,11 @@ final class NumberOverflow extends DistinctOverflow {
     /** How often each number occurs. */
     private NumberTally counts(DistinctTable table, int slot) {
         NumberTally tally = tally(Aggregate.SUM, table, slot, DistinctValue::count);
-        listed.forEachNumbers(
-                (numbers, count) -> {
-                    for (int index = 0; index < count; index++) {
-                        tally.add(numbers[index], 1);
-                    }
-                });
+        listed.forEachNumbers((numbers, count) -> {
+            for (int index = 0; index < count; index++) {
+                tally.add(numbers[index], 1);
+            }
+        });
         return tally;
     }
 
@@ -141,12 +138,11 @@ final class NumberOverflow extends DistinctOverflow {
     Iterator<DistinctValue> firstRows(DistinctTable table, int slot) {
         long flip = ascending ? 0 : -1; // turns the order of times round
         NumberTally tally = tally(Aggregate.MIN, table, slot, value -> value.first() ^ flip);
-        listed.forEach(
-                (numbers, times, count) -> {
-                    for (int index = 0; index < count; index++) {
-                        tally.add(numbers[index], times[index] ^ flip);
-                    }
-                });
+        listed.forEach((numbers, times, count) -> {
+            for (int index = 0; index < count; index++) {
+                tally.add(numbers[index], times[index] ^ flip);
+            }
+        });
         return tally.iterator((number, time) -> DistinctValue.once(number, time ^ flip));
     }
 
@@ -179,14 +175,13 @@ final class NumberOverflow extends DistinctOverflow {
                         other.add(0, value.number(), value.count(), value.first(), value.last());
                     }
                 });
-        listed.forEach(
-                (numbers, times, count) -> {
-                    for (int index = 0; index < count; index++) {
-                        if (wanted.test(numbers[index])) {
-                            other.add(0, numbers[index], 1, times[index], times[index]);
-                        }
-                    }
-                });
+        listed.forEach((numbers, times, count) -> {
+            for (int index = 0; index < count; index++) {
+                if (wanted.test(numbers[index])) {
+                    other.add(0, numbers[index], 1, times[index], times[index]);
+                }
+            }
+        });
     }
 
     @Override
@@ -203,29 +198,26 @@ final class NumberOverflow extends DistinctOverflow {
         long room = spill().bytesInMemory() / CHUNK_SHARE / NumberPairs.PAIR_BYTES;
         int capacity = (int) Math.min(listed.count(), Math.max(room, 1));
         NumberPairs[] chunk = {new NumberPairs(capacity)};
-        listed.forEach(
-                (numbers, times, count) -> {
-                    for (int index = 0; index < count; index++) {
-                        if (chunk[0].isFull()) {
-                            into.add(chunk[0].sorted(DistinctValue::once));
-                            chunk[0] = new NumberPairs(capacity);
-                        }
-                        chunk[0].add(numbers[index], times[index]);
-                    }
-                });
+        listed.forEach((numbers, times, count) -> {
+            for (int index = 0; index < count; index++) {
+                if (chunk[0].isFull()) {
+                    into.add(chunk[0].sorted(DistinctValue::once));
+                    chunk[0] = new NumberPairs(capacity);
+                }
+                chunk[0].add(numbers[index], times[index]);
+            }
+        });
         return chunk[0].sorted(DistinctValue::once);
     }
 
     @Override
     void send(ByteWriter out) {
         Preconditions.checkState(runs == null, "some values are on disk");
-        listed.forEachHeld(
-                (numbers, times, count) -> {
-                    for (int index = 0; index < count; index++) {
-                        DistinctValue.write(
-                                numbers[index], null, 1, times[index], times[index], out);
-                    }
-                });
+        listed.forEachHeld((numbers, times, count) -> {
+            for (int index = 0; index < count; index++) {
+                DistinctValue.write(numbers[index], null, 1, times[index], times[index], out);
+            }
+        });
     }
 
     @Override

@@ -154,12 +154,11 @@ final class PercentilePointPartial implements PartialAggregate {
     /** The point at a place in the order of numbers, and of times where these are equal. */
     private Result result(HeldPoints here, long number, long at) {
         long[] less = {0};
-        here.forEach(
-                (some, times, count) -> {
-                    for (int i = 0; i < count; i++) {
-                        less[0] += some[i] < number ? 1 : 0;
-                    }
-                });
+        here.forEach((some, times, count) -> {
+            for (int i = 0; i < count; i++) {
+                less[0] += some[i] < number ? 1 : 0;
+            }
+        });
         return amongEqual(here, number, here.countOf(number), at - less[0]);
     }
 
@@ -190,27 +189,25 @@ final class PercentilePointPartial implements PartialAggregate {
 
     private static void giveTimes(HeldPoints here, long number, RankSearch.Sink sink) {
         long[] one = new long[1];
-        here.forEach(
-                (some, times, count) -> {
-                    for (int i = 0; i < count; i++) {
-                        if (some[i] == number) {
-                            one[0] = times[i];
-                            sink.listed(one, 1);
-                        }
-                    }
-                });
+        here.forEach((some, times, count) -> {
+            for (int i = 0; i < count; i++) {
+                if (some[i] == number) {
+                    one[0] = times[i];
+                    sink.listed(one, 1);
+                }
+            }
+        });
     }
 
     /** How many points of a number come before those of a time. */
     private long countSooner(HeldPoints here, long number, long time) {
         long[] count = {0};
-        here.forEach(
-                (some, times, size) -> {
-                    for (int i = 0; i < size; i++) {
-                        boolean sooner = ascending ? times[i] < time : times[i] > time;
-                        count[0] += sooner && some[i] == number ? 1 : 0;
-                    }
-                });
+        here.forEach((some, times, size) -> {
+            for (int i = 0; i < size; i++) {
+                boolean sooner = ascending ? times[i] < time : times[i] > time;
+                count[0] += sooner && some[i] == number ? 1 : 0;
+            }
+        });
         return count[0];
     }
 }

@@ -60,10 +60,8 @@ public record BoundSelect(
     static List<SelectStatement.Field> typedFields(FieldExpansion expansion, Schema schema) {
         List<SelectStatement.Field> fields = new ArrayList<>(expansion.fields());
         fields.addAll(expansion.pointTags());
-        fields.replaceAll(
-                field ->
-                        new SelectStatement.Field(
-                                column(field.expression(), schema), field.alias()));
+        fields.replaceAll(field ->
+                new SelectStatement.Field(column(field.expression(), schema), field.alias()));
         return fields;
     }
 

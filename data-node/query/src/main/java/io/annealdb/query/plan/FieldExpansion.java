@@ -88,12 +88,11 @@ final class FieldExpansion {
         Predicate<String> picked = picked(pattern);
         List<Expr.VarRef> refs = new ArrayList<>();
         schema.listedFields()
-                .forEach(
-                        name ->
-                                refs.add(
-                                        schema.fields().containsKey(name)
-                                                ? new Expr.VarRef(name, DataType.ANY_FIELD)
-                                                : new Expr.VarRef(name)));
+                .forEach(name ->
+                        refs.add(
+                                schema.fields().containsKey(name)
+                                        ? new Expr.VarRef(name, DataType.ANY_FIELD)
+                                        : new Expr.VarRef(name)));
         boolean tagsToo =
                 !refs.isEmpty()
                         && Iterables.all(select.dimensions(), d -> d instanceof Expr.VarRef);
@@ -106,12 +105,11 @@ final class FieldExpansion {
         DataType kind = pattern instanceof Expr.Wildcard wildcard ? wildcard.kind() : null;
         return refs.stream()
                 .filter(ref -> picked.test(ref.name()))
-                .filter(
-                        ref ->
-                                kind == null
-                                        || (kind == DataType.TAG)
-                                                == (ref.cast() == DataType.TAG
-                                                        || schema.showsTag(ref.name())))
+                .filter(ref ->
+                        kind == null
+                                || (kind == DataType.TAG)
+                                        == (ref.cast() == DataType.TAG
+                                                || schema.showsTag(ref.name())))
                 .sorted(
                         Comparator.comparing(Expr.VarRef::name)
                                 .thenComparing(ref -> ref.cast() == DataType.TAG))
@@ -131,13 +129,12 @@ final class FieldExpansion {
                 .filter(each -> picked.test(each.getKey()) && !schema.showsTag(each.getKey()))
                 .filter(each -> takes(innermost(call).name(), each.getValue()))
                 .sorted(java.util.Map.Entry.comparingByKey())
-                .forEach(
-                        each -> {
-                            Expr ref = new Expr.VarRef(each.getKey(), DataType.ANY_FIELD);
-                            out.add(
-                                    new SelectStatement.Field(
-                                            replaced(call, ref), stem + "_" + each.getKey()));
-                        });
+                .forEach(each -> {
+                    Expr ref = new Expr.VarRef(each.getKey(), DataType.ANY_FIELD);
+                    out.add(
+                            new SelectStatement.Field(
+                                    replaced(call, ref), stem + "_" + each.getKey()));
+                });
     }
 
     private static boolean takes(String function, FieldType type) {

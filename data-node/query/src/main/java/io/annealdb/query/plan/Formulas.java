@@ -45,11 +45,10 @@ public final class Formulas {
         Map<Expr, Integer> places = new HashMap<>();
         expressions.forEach(expr -> BoundSelect.gather(expr, places, new HashMap<>()));
         Map<Expr, Expr> results = new HashMap<>();
-        places.forEach(
-                (call, place) -> {
-                    DataType type = InfluxTypes.of(subquery.calls().get(place).resultType());
-                    results.put(call, new Expr.VarRef(nameOfCall(place), type));
-                });
+        places.forEach((call, place) -> {
+            DataType type = InfluxTypes.of(subquery.calls().get(place).resultType());
+            results.put(call, new Expr.VarRef(nameOfCall(place), type));
+        });
         List<Expr> formulas =
                 Each.map(
                         expressions,

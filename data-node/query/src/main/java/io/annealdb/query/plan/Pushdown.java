@@ -180,10 +180,8 @@ public final class Pushdown {
         return (SeriesFilter.isFieldOf(outer, outerFields.keySet())
                         ? column(outer)
                         : tag(outer.name()))
-                .filter(
-                        formula ->
-                                !(formula instanceof Expr.VarRef ref
-                                        && ref.name().equals("_name")));
+                .filter(formula ->
+                        !(formula instanceof Expr.VarRef ref && ref.name().equals("_name")));
     }
 
     /** Only of one that is read in its own type. */

@@ -34,11 +34,10 @@ public record FirstGroupReads(List<MeasurementRead> reads, Set<String> partial) 
             QueryContext context) {
         return new SlicePicker(0, groups, tags)
                 .pick(each, shards, SeriesPages.pageBytes(context))
-                .map(
-                        picked ->
-                                new FirstGroupReads(
-                                        among(each, picked),
-                                        withSeries(among(each, negated(picked)), shards)))
+                .map(picked ->
+                        new FirstGroupReads(
+                                among(each, picked),
+                                withSeries(among(each, negated(picked)), shards)))
                 .filter(first -> !first.partial.isEmpty());
     }
 

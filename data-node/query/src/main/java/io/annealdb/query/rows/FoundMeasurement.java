@@ -78,12 +78,11 @@ public record FoundMeasurement(
 
     /** Adds the fields that have values which cannot be read as the first type. */
     private static void addMixed(Map<String, Set<FieldType>> types, Set<String> fields) {
-        types.forEach(
-                (field, all) -> {
-                    if (all.size() > 1 && !allCanBe(field, all)) {
-                        fields.add(field);
-                    }
-                });
+        types.forEach((field, all) -> {
+            if (all.size() > 1 && !allCanBe(field, all)) {
+                fields.add(field);
+            }
+        });
     }
 
     /**
@@ -96,10 +95,9 @@ public record FoundMeasurement(
         return mixedFields.equals(first.mixedFields)
                 && hiddenFields.equals(first.hiddenFields)
                 && fields.entrySet().stream()
-                        .allMatch(
-                                field ->
-                                        theirs.getOrDefault(field.getKey(), field.getValue())
-                                                == field.getValue());
+                        .allMatch(field ->
+                                theirs.getOrDefault(field.getKey(), field.getValue())
+                                        == field.getValue());
     }
 
     /** Another one with the same fields, in the same sources. */
@@ -168,18 +166,16 @@ public record FoundMeasurement(
                 stored.computeIfAbsent(each.sources, shards -> new ArrayList<>()).add(each);
             }
         }
-        stored.forEach(
-                (sources, measurements) -> {
-                    List<ShardSource> shards = Each.map(sources, ShardSource.class::cast);
-                    for (SeriesPredicate series :
-                            NamedMeasurements.predicates(
-                                    Each.map(measurements, FoundMeasurement::name))) {
-                        open.askMerged(
-                                shards,
-                                new NameQuestion.TagKeys(series),
-                                keys -> keys.values().forEach(tags::addAll));
-                    }
-                });
+        stored.forEach((sources, measurements) -> {
+            List<ShardSource> shards = Each.map(sources, ShardSource.class::cast);
+            for (SeriesPredicate series :
+                    NamedMeasurements.predicates(Each.map(measurements, FoundMeasurement::name))) {
+                open.askMerged(
+                        shards,
+                        new NameQuestion.TagKeys(series),
+                        keys -> keys.values().forEach(tags::addAll));
+            }
+        });
         return tags;
     }
 }

@@ -123,12 +123,11 @@ final class GroupListing {
                     }
                     held.are(bytes);
                 });
-        here.members.forEach(
-                (key, all) -> {
-                    int size = Ints.saturatedCast(all.size + pages.unlisted(source));
-                    groups.computeIfAbsent(key, k -> new ArrayList<>())
-                            .add(new Part(read, source, key, all.named, size));
-                });
+        here.members.forEach((key, all) -> {
+            int size = Ints.saturatedCast(all.size + pages.unlisted(source));
+            groups.computeIfAbsent(key, k -> new ArrayList<>())
+                    .add(new Part(read, source, key, all.named, size));
+        });
         if (limits.slices() && bytes > bytesMax) {
             keepSlice(groups, 0, GroupListing::heapBytesOfParts);
             bytesMax = bytes + bytes / 2;

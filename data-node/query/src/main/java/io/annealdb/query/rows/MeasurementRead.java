@@ -331,12 +331,11 @@ public final class MeasurementRead {
         List<SeriesPredicate> parts = new ArrayList<>();
         parts.add(some);
         group.tagMap()
-                .forEach(
-                        (tag, value) -> {
-                            if (!value.isEmpty()) {
-                                parts.add(new SeriesPredicate.TagIs(tag, value));
-                            }
-                        });
+                .forEach((tag, value) -> {
+                    if (!value.isEmpty()) {
+                        parts.add(new SeriesPredicate.TagIs(tag, value));
+                    }
+                });
         return parts.size() == 1 ? parts.get(0) : new SeriesPredicate.All(parts);
     }
 

@@ -199,11 +199,10 @@ public final class SeriesGroups {
         List<MeasurementRead> fetched =
                 fetch.of(
                         reads.stream()
-                                .map(
-                                        read ->
-                                                named.isEmpty() || read.ofSubquery()
-                                                        ? read
-                                                        : read.among(named.get()))
+                                .map(read ->
+                                        named.isEmpty() || read.ofSubquery()
+                                                ? read
+                                                : read.among(named.get()))
                                 .toList(),
                         rowsMax);
         Map<MeasurementRead, UnaryOperator<Part>> moves = new IdentityHashMap<>();

@@ -49,13 +49,12 @@ final class TimeSlices {
     boolean narrow(List<SeriesColumns> read, double share) {
         long[] seen =
                 read.stream()
-                        .flatMapToLong(
-                                run -> {
-                                    long[] times = run.times();
-                                    int last = times.length - 1;
-                                    return IntStream.rangeClosed(0, (last + SAMPLED - 1) / SAMPLED)
-                                            .mapToLong(i -> times[Math.min(last, i * SAMPLED)]);
-                                })
+                        .flatMapToLong(run -> {
+                            long[] times = run.times();
+                            int last = times.length - 1;
+                            return IntStream.rangeClosed(0, (last + SAMPLED - 1) / SAMPLED)
+                                    .mapToLong(i -> times[Math.min(last, i * SAMPLED)]);
+                        })
                         .map(time -> ascending ? time : ~time)
                         .toArray();
         Arrays.sort(seen);

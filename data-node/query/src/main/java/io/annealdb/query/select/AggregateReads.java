@@ -192,10 +192,8 @@ final class AggregateReads {
                 ofShards.merge(sequence, new TotalsQuestion(series, sent(what, read)), out);
             } else {
                 inlined(read, what)
-                        .filter(
-                                subquery ->
-                                        subquery.isAlwaysBetter()
-                                                || subquery.isBetterForItsSize(context))
+                        .filter(subquery ->
+                                subquery.isAlwaysBetter() || subquery.isBetterForItsSize(context))
                         .ifPresentOrElse(
                                 subquery -> subquery.merge(reads, out),
                                 () ->

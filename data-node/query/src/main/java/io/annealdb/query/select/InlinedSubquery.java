@@ -224,10 +224,8 @@ final class InlinedSubquery {
     /** Announces a call of {@link #merge}. */
     void expect(List<MeasurementRead> single, GroupTotals nothing) {
         source.markInlined();
-        asks.forEach(
-                ask ->
-                        shards.expect(
-                                ShardSequence.of(what, ask.stored, single, nothing), ask.question));
+        asks.forEach(ask ->
+                shards.expect(ShardSequence.of(what, ask.stored, single, nothing), ask.question));
     }
 
     /**

@@ -134,9 +134,8 @@ final class MatchingMeasurements {
                     shards,
                     new NameQuestion.FieldsByMeasurement(named, page.range()),
                     (shard, some) ->
-                            some.forEach(
-                                    (name, fields) ->
-                                            byShard.merge(name, held(fields), Held::and)));
+                            some.forEach((name, fields) ->
+                                    byShard.merge(name, held(fields), Held::and)));
         }
     }
 }

@@ -42,10 +42,8 @@ final class PlanText {
     private void add(SelectPlan.Part plan, OpenShards shards) {
         List<MeasurementRead> stored =
                 plan.reads().stream()
-                        .filter(
-                                read ->
-                                        read.sources().stream()
-                                                .allMatch(ShardSource.class::isInstance))
+                        .filter(read ->
+                                read.sources().stream().allMatch(ShardSource.class::isInstance))
                         .toList();
         if (stored.isEmpty()) {
             return;

@@ -84,10 +84,8 @@ record ShardSequence(List<SeriesSource> sources, int first, Predicate<SeriesSour
         // Two shard groups: the newest is made ahead of its time, and may be empty.
         long firstGroup =
                 sources.stream()
-                        .takeWhile(
-                                each ->
-                                        begin.applyAsLong(each)
-                                                == begin.applyAsLong(sources.get(0)))
+                        .takeWhile(each ->
+                                begin.applyAsLong(each) == begin.applyAsLong(sources.get(0)))
                         .count();
         return new ShardSequence(
                 sources,

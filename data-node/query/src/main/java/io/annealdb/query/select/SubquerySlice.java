@@ -96,11 +96,8 @@ record SubquerySlice(List<String> tags, long groups, SeriesPredicate counted) {
         }
         if (plan.subqueries().isEmpty()) {
             return FirstGroupReads.of(reads, tags, storedGroups, plan.shards(), context)
-                    .map(
-                            first ->
-                                    new Attempt(
-                                            reading(plan, first.reads(), List.of()),
-                                            first.partial()));
+                    .map(first ->
+                            new Attempt(reading(plan, first.reads(), List.of()), first.partial()));
         }
         if (plan.subqueries().size() > 1 || !Iterables.all(reads, MeasurementRead::ofSubquery)) {
             return Optional.empty();

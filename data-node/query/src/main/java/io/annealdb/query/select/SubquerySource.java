@@ -144,12 +144,11 @@ final class SubquerySource implements SeriesSource {
     /** Makes the short reads that a scan of some series begins with. */
     ReadsAhead.Probe probe(SeriesPredicate series) {
         return plan.shards()
-                .probe(
-                        () -> {
-                            try (SelectResult run = run(series)) {
-                                run.expectReads();
-                            }
-                        });
+                .probe(() -> {
+                    try (SelectResult run = run(series)) {
+                        run.expectReads();
+                    }
+                });
     }
 
     /** Whether it has run, and its rows are buffered. */

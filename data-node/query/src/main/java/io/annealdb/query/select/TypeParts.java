@@ -56,13 +56,12 @@ final class TypeParts {
         Map<String, FieldType> types = new HashMap<>();
         for (FoundMeasurement each : found) {
             each.fields()
-                    .forEach(
-                            (field, type) -> {
-                                FieldType known = types.putIfAbsent(field, type);
-                                if (known != null && differ(known, type)) {
-                                    disputed.add(field);
-                                }
-                            });
+                    .forEach((field, type) -> {
+                        FieldType known = types.putIfAbsent(field, type);
+                        if (known != null && differ(known, type)) {
+                            disputed.add(field);
+                        }
+                    });
         }
         return disputed;
     }
@@ -83,10 +82,8 @@ final class TypeParts {
         Map<String, FieldType> fields = new HashMap<>();
         for (FoundMeasurement each : found) {
             each.fields()
-                    .forEach(
-                            (name, type) ->
-                                    fields.merge(
-                                            name, type, (a, b) -> a.compareTo(b) <= 0 ? a : b));
+                    .forEach((name, type) ->
+                            fields.merge(name, type, (a, b) -> a.compareTo(b) <= 0 ? a : b));
         }
         return fields;
     }

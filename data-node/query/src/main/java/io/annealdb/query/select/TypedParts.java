@@ -149,12 +149,11 @@ record TypedParts(
                 continue;
             }
             each.fields()
-                    .forEach(
-                            (field, type) -> {
-                                if (types.get(field) != type) {
-                                    doubtful.add(field);
-                                }
-                            });
+                    .forEach((field, type) -> {
+                        if (types.get(field) != type) {
+                            doubtful.add(field);
+                        }
+                    });
         }
         if (!doubtful.isEmpty()) {
             Set<String> named = BoundSelect.fieldsOfOpenType(select, schema, Set.of());

@@ -109,13 +109,12 @@ public final class Cardinalities {
             return Iterators.transform(values, TagValue::measurement);
         }
         DistinctTexts distinct = new DistinctTexts(context);
-        values.forEachRemaining(
-                each -> {
-                    ByteWriter text = new ByteWriter(0);
-                    text.writeText(each.measurement());
-                    text.writeText(each.value());
-                    distinct.add(text.toBytes());
-                });
+        values.forEachRemaining(each -> {
+            ByteWriter text = new ByteWriter(0);
+            text.writeText(each.measurement());
+            text.writeText(each.value());
+            distinct.add(text.toBytes());
+        });
         return Iterators.transform(
                 distinct.sorted(),
                 each -> new ByteReader(each.text(), 0, each.text().length).readText());

@@ -66,11 +66,10 @@ final class GroupedCardinalities {
         Map<String, Integer> fields = new HashMap<>();
         if (show.counted() == ShowStatement.Counted.FIELD_KEY) {
             reader.fields(show.sources())
-                    .forEachRemaining(
-                            each -> {
-                                context.hold(MEASUREMENT_BYTES + each.getKey().length());
-                                fields.put(each.getKey(), each.getValue().size());
-                            });
+                    .forEachRemaining(each -> {
+                        context.hold(MEASUREMENT_BYTES + each.getKey().length());
+                        fields.put(each.getKey(), each.getValue().size());
+                    });
         }
         return new AbstractIterator<>() {
             @Override
@@ -109,12 +108,11 @@ final class GroupedCardinalities {
             case TAG_KEY -> series.tags().keySet().forEach(tag -> items.add(item(group, tag)));
             case TAG_VALUES ->
                     series.tags()
-                            .forEach(
-                                    (tag, value) -> {
-                                        if (chosen.test(tag)) {
-                                            items.add(item(group, value));
-                                        }
-                                    });
+                            .forEach((tag, value) -> {
+                                if (chosen.test(tag)) {
+                                    items.add(item(group, value));
+                                }
+                            });
         }
     }
 

@@ -31,12 +31,11 @@ final class HeldNames<T extends Page.Name<T>> implements PagedNames.Source<T> {
     public Page<T> page(Page.Wanted<T> wanted) {
         if (names == null) {
             names = new TreeSet<>();
-            search.accept(
-                    name -> {
-                        if (names.add(name)) {
-                            holding.accept(ENTRY_BYTES + name.heapBytes());
-                        }
-                    });
+            search.accept(name -> {
+                if (names.add(name)) {
+                    holding.accept(ENTRY_BYTES + name.heapBytes());
+                }
+            });
         }
         Page.Builder<T> page = new Page.Builder<>(wanted);
         for (T name : wanted.after() == null ? names : names.tailSet(wanted.after(), false)) {

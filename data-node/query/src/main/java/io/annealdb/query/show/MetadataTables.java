@@ -127,14 +127,13 @@ public final class MetadataTables {
     /** One table a database, also for one that has none. */
     public List<ResultSeries> continuousQueries() {
         return metadata.databases().stream()
-                .map(
-                        database ->
-                                ResultSeries.table(
-                                        database,
-                                        List.of("name", "query"),
-                                        metadata.continuousQueries(database).stream()
-                                                .map(q -> new Object[] {q.name(), q.text()})
-                                                .toList()))
+                .map(database ->
+                        ResultSeries.table(
+                                database,
+                                List.of("name", "query"),
+                                metadata.continuousQueries(database).stream()
+                                        .map(q -> new Object[] {q.name(), q.text()})
+                                        .toList()))
                 .toList();
     }
 
@@ -144,14 +143,13 @@ public final class MetadataTables {
         for (String database : metadata.databases()) {
             List<Object[]> rows =
                     metadata.subscriptions(database).stream()
-                            .map(
-                                    each ->
-                                            new Object[] {
-                                                each.retentionPolicy(),
-                                                each.name(),
-                                                each.mode(),
-                                                each.destinations()
-                                            })
+                            .map(each ->
+                                    new Object[] {
+                                        each.retentionPolicy(),
+                                        each.name(),
+                                        each.mode(),
+                                        each.destinations()
+                                    })
                             .toList();
             if (!rows.isEmpty()) {
                 tables.add(

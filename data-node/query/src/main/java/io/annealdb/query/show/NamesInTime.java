@@ -58,9 +58,8 @@ record NamesInTime(OpenShards open, long minTime, long maxTime) {
             List<ShardSource> shards, List<Tagged> parts, long valuesMax) {
         List<Paged<TagValue>> questions = new ArrayList<>();
         for (Tagged part : parts) {
-            questions.add(
-                    wanted ->
-                            new NameQuestion.TagValues(part.series, part.keys, wanted, valuesMax));
+            questions.add(wanted ->
+                    new NameQuestion.TagValues(part.series, part.keys, wanted, valuesMax));
         }
         return pages(shards, questions);
     }

@@ -241,12 +241,11 @@ final class SchemaReader implements AutoCloseable {
         List<PagedNames.Source<TagValue>> all = new ArrayList<>();
         for (Place place : places(sources)) {
             List<NamesInTime.Tagged> parts = new ArrayList<>();
-            conditions.forEach(
-                    (tag, series) ->
-                            parts.add(
-                                    new NamesInTime.Tagged(
-                                            new SeriesPredicate.All(List.of(place.series, series)),
-                                            Set.of(tag))));
+            conditions.forEach((tag, series) ->
+                    parts.add(
+                            new NamesInTime.Tagged(
+                                    new SeriesPredicate.All(List.of(place.series, series)),
+                                    Set.of(tag))));
             all.add(names.tagValues(place.shards, parts, valuesMax));
         }
         return new PagedNames<>(all, context);
@@ -298,10 +297,8 @@ final class SchemaReader implements AutoCloseable {
         }
         boolean text =
                 Stream.of(binary.left(), binary.right())
-                        .anyMatch(
-                                side ->
-                                        side instanceof Expr.StringLiteral
-                                                || side instanceof Expr.Regex);
+                        .anyMatch(side ->
+                                side instanceof Expr.StringLiteral || side instanceof Expr.Regex);
         return text ? binary : withoutText(binary);
     }
 
@@ -364,10 +361,9 @@ final class SchemaReader implements AutoCloseable {
                                 shards));
             }
         }
-        names.forEach(
-                (shards, some) ->
-                        NamedMeasurements.predicates(some)
-                                .forEach(series -> places.add(new Place(series, shards))));
+        names.forEach((shards, some) ->
+                NamedMeasurements.predicates(some)
+                        .forEach(series -> places.add(new Place(series, shards))));
         return places;
     }
 

@@ -42,17 +42,16 @@ public final class SchemaTables {
                 show.source() == null ? List.of() : List.of(show.source());
         long wanted = rowsRead(show.limit(), show.offset());
         return reader(show.database(), show.condition())
-                .streamed(
-                        reader ->
-                                metadata.databases().contains(reader.database())
-                                        ? column(
-                                                "measurements",
-                                                "name",
-                                                Rows.slice(
-                                                        reader.measurements(sources, wanted),
-                                                        show.limit(),
-                                                        show.offset()))
-                                        : Collections.emptyIterator());
+                .streamed(reader ->
+                        metadata.databases().contains(reader.database())
+                                ? column(
+                                        "measurements",
+                                        "name",
+                                        Rows.slice(
+                                                reader.measurements(sources, wanted),
+                                                show.limit(),
+                                                show.offset()))
+                                : Collections.emptyIterator());
     }
 
     private static long rowsRead(long limit, long offset) {
@@ -63,58 +62,48 @@ public final class SchemaTables {
     public QueryResult tagKeys(ShowStatement.TagKeys show) {
         refuseFieldComparisons(show.condition(), false);
         return reader(show.database(), show.condition())
-                .streamed(
-                        reader ->
-                                Rows.tables(
-                                        reader.tagKeys(show.sources()),
-                                        List.of("tagKey"),
-                                        keys ->
-                                                Rows.slice(
-                                                        Rows.of(keys),
-                                                        show.limit(),
-                                                        show.offset())));
+                .streamed(reader ->
+                        Rows.tables(
+                                reader.tagKeys(show.sources()),
+                                List.of("tagKey"),
+                                keys -> Rows.slice(Rows.of(keys), show.limit(), show.offset())));
     }
 
     /** A table a measurement. */
     public QueryResult tagValues(ShowStatement.TagValues show) {
         refuseFieldComparisons(show.condition(), false);
         return reader(show.database(), show.condition())
-                .streamed(
-                        reader ->
-                                new TagValueTables(
-                                        TagValueReader.values(
-                                                reader,
-                                                show.sources(),
-                                                KeyFilter.of(show.keys()),
-                                                false,
-                                                rowsRead(show.limit(), show.offset())),
-                                        show.limit(),
-                                        show.offset()));
+                .streamed(reader ->
+                        new TagValueTables(
+                                TagValueReader.values(
+                                        reader,
+                                        show.sources(),
+                                        KeyFilter.of(show.keys()),
+                                        false,
+                                        rowsRead(show.limit(), show.offset())),
+                                show.limit(),
+                                show.offset()));
     }
 
     public QueryResult fieldKeys(ShowStatement.FieldKeys show) {
         return new SchemaReader(shards, metadata, context, show.database(), null, false)
-                .streamed(
-                        reader ->
-                                Rows.tables(
-                                        reader.fields(show.sources()),
-                                        List.of("fieldKey", "fieldType"),
-                                        fields ->
-                                                Rows.slice(
-                                                        fieldRows(fields),
-                                                        show.limit(),
-                                                        show.offset())));
+                .streamed(reader ->
+                        Rows.tables(
+                                reader.fields(show.sources()),
+                                List.of("fieldKey", "fieldType"),
+                                fields ->
+                                        Rows.slice(
+                                                fieldRows(fields), show.limit(), show.offset())));
     }
 
     private static List<Object[]> fieldRows(Map<String, Set<FieldType>> fields) {
         List<Object[]> rows = new ArrayList<>();
         new TreeMap<>(fields)
-                .forEach(
-                        (name, types) ->
-                                types.stream()
-                                        .map(FieldType::influxName)
-                                        .sorted()
-                                        .forEach(type -> rows.add(new Object[] {name, type})));
+                .forEach((name, types) ->
+                        types.stream()
+                                .map(FieldType::influxName)
+                                .sorted()
+                                .forEach(type -> rows.add(new Object[] {name, type})));
         return rows;
     }
 
@@ -122,17 +111,16 @@ public final class SchemaTables {
         refuseFieldComparisons(show.condition(), false);
         long read = rowsRead(show.limit(), show.offset());
         return reader(show.database(), show.condition())
-                .streamed(
-                        reader ->
-                                column(
-                                        null,
-                                        "key",
-                                        Iterators.transform(
-                                                Rows.slice(
-                                                        reader.firstSeries(show.sources(), read),
-                                                        show.limit(),
-                                                        show.offset()),
-                                                SeriesKey::toString)));
+                .streamed(reader ->
+                        column(
+                                null,
+                                "key",
+                                Iterators.transform(
+                                        Rows.slice(
+                                                reader.firstSeries(show.sources(), read),
+                                                show.limit(),
+                                                show.offset()),
+                                        SeriesKey::toString)));
     }
 
     /** A table of one column; none without values. */

@@ -55,11 +55,9 @@ final class TagValueReader {
             return reader.tagValues(
                     sources, Maps.toMap(tags, tag -> withValueOf(tag, valued)), valuesMax);
         }
-        return reader.held(
-                found ->
-                        reader.series(sources, predicate -> new SeriesPredicate.Every())
-                                .forEachRemaining(
-                                        series -> addMatching(series, keys, valued, found)));
+        return reader.held(found ->
+                reader.series(sources, predicate -> new SeriesPredicate.Every())
+                        .forEachRemaining(series -> addMatching(series, keys, valued, found)));
     }
 
     /**
@@ -102,12 +100,11 @@ final class TagValueReader {
             SeriesPredicate valued,
             Consumer<TagValue> found) {
         series.tags()
-                .forEach(
-                        (key, value) -> {
-                            if (keys.test(key) && valued.matches(named(series, value))) {
-                                found.accept(new TagValue(series.measurement(), key, value));
-                            }
-                        });
+                .forEach((key, value) -> {
+                    if (keys.test(key) && valued.matches(named(series, value))) {
+                        found.accept(new TagValue(series.measurement(), key, value));
+                    }
+                });
     }
 
     /** The series as it would be with the listed value as a tag named {@code value}. */
@@ -142,11 +139,8 @@ final class TagValueReader {
         List<SeriesPredicate> parts = new ArrayList<>(List.of(predicate));
         comparedTags(inner)
                 .distinct()
-                .forEach(
-                        tag ->
-                                parts.add(
-                                        new SeriesPredicate.Not(
-                                                new SeriesPredicate.TagIs(tag, ""))));
+                .forEach(tag ->
+                        parts.add(new SeriesPredicate.Not(new SeriesPredicate.TagIs(tag, ""))));
         return parts.size() == 1 ? predicate : new SeriesPredicate.All(parts);
     }
 

@@ -141,10 +141,9 @@ class ContinuousQueryTest {
                         + " function",
             })
     void whatCouldNeverRunIsRefused(String select, String message) {
-        assertThatThrownBy(
-                        () ->
-                                ContinuousQuery.parse(
-                                        "CREATE CONTINUOUS QUERY q ON db BEGIN " + select + " END"))
+        assertThatThrownBy(() ->
+                        ContinuousQuery.parse(
+                                "CREATE CONTINUOUS QUERY q ON db BEGIN " + select + " END"))
                 .isInstanceOf(QueryException.class)
                 .hasMessage(message);
     }

@@ -64,24 +64,24 @@ class BlockConditionTest {
             quoteCharacter = '`',
             textBlock =
                     """
-        i >= 3                 | ALL
-        i > 3                  | UNKNOWN
-        5.5 < i                | NONE
-        i != 0                 | ALL
-        i = 4                  | UNKNOWN
-        i = '4'                | NONE
-        j != 0                 | NONE
-        i > 3 OR h = 'a'       | ALL
-        i > 9 OR h =~ /b/      | NONE
-        i > 0 AND i * 2 > 0    | UNKNOWN
-        i > 9 AND i * 2 > 0    | NONE
-        i = 2 OR i = 6         | NONE
-        i = 2 OR i = 5         | UNKNOWN
-        i != 2.5 AND 5.5 != i  | ALL
-        i != 2.5 AND i != 3.0  | UNKNOWN
-        i != '1' AND i != '2'  | NONE
-        i > 9 OR h = 'b' OR h = 'a' | ALL
-        """)
+                    i >= 3                 | ALL
+                    i > 3                  | UNKNOWN
+                    5.5 < i                | NONE
+                    i != 0                 | ALL
+                    i = 4                  | UNKNOWN
+                    i = '4'                | NONE
+                    j != 0                 | NONE
+                    i > 3 OR h = 'a'       | ALL
+                    i > 9 OR h =~ /b/      | NONE
+                    i > 0 AND i * 2 > 0    | UNKNOWN
+                    i > 9 AND i * 2 > 0    | NONE
+                    i = 2 OR i = 6         | NONE
+                    i = 2 OR i = 5         | UNKNOWN
+                    i != 2.5 AND 5.5 != i  | ALL
+                    i != 2.5 AND i != 3.0  | UNKNOWN
+                    i != '1' AND i != '2'  | NONE
+                    i > 9 OR h = 'b' OR h = 'a' | ALL
+                    """)
     void aBlockOfThreeAndFiveIsDecidedByItsBounds(String condition, Rows expected) {
         Aggregation what = countOfI(condition, Set.of());
         Column[] columns =

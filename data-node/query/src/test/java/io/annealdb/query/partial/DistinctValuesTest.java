@@ -136,14 +136,8 @@ class DistinctValuesTest {
         add(50_000, 2_000);
         DistinctTable table = new DistinctTable(FieldType.INTEGER, true, true);
         expected.values()
-                .forEach(
-                        value ->
-                                table.add(
-                                        0,
-                                        value.number(),
-                                        value.count(),
-                                        value.first(),
-                                        value.last()));
+                .forEach(value ->
+                        table.add(0, value.number(), value.count(), value.first(), value.last()));
 
         assertThat(values.heapBytes(0)).isEqualTo(table.heapBytes(0));
         assertThat(values.count(0)).isEqualTo(expected.size());

@@ -34,12 +34,12 @@ class SeriesFilterTest {
             quoteCharacter = '"',
             textBlock =
                     """
-        host = 'a' AND (dc =~ /x/ OR dc != 'y')       |
-        (host = 'a' OR host = 'b') AND v > 1          | v > 1
-        v > 1 AND (host = 'a' AND v < 9) AND dc = 'x' | v > 1 AND v < 9
-        dc = 'x' AND (host = 'a' OR v > 1)            | (host = 'a' OR v > 1)
-        host = dc AND dc = 'x'                        | host = dc
-        """)
+                    host = 'a' AND (dc =~ /x/ OR dc != 'y')       |
+                    (host = 'a' OR host = 'b') AND v > 1          | v > 1
+                    v > 1 AND (host = 'a' AND v < 9) AND dc = 'x' | v > 1 AND v < 9
+                    dc = 'x' AND (host = 'a' OR v > 1)            | (host = 'a' OR v > 1)
+                    host = dc AND dc = 'x'                        | host = dc
+                    """)
     void rowsAreTestedForWhatSeriesDoNotDecide(String whole, String residual) {
         assertThat(SeriesFilter.residual(condition(whole), "v"::equals))
                 .isEqualTo(condition(residual));
@@ -60,14 +60,14 @@ class SeriesFilterTest {
             quoteCharacter = '`',
             textBlock =
                     """
-        host = "a"                 | m,host=a      | false
-        host = "a" OR (host) = "b" | m,host=a      | false
-        host = "a" OR v > 1        | m,host=a      | true
-        host != "a"                | m,host=a      | true
-        host = dc                  | m,dc=a,host=a | true
-        host = _name               | m,host=m      | true
-        host = v                   | m             | true
-        """)
+                    host = "a"                 | m,host=a      | false
+                    host = "a" OR (host) = "b" | m,host=a      | false
+                    host = "a" OR v > 1        | m,host=a      | true
+                    host != "a"                | m,host=a      | true
+                    host = dc                  | m,dc=a,host=a | true
+                    host = _name               | m,host=m      | true
+                    host = v                   | m             | true
+                    """)
     void aSelectReadsNoSeriesThatMissesOneOfTwoEqualTags(String text, String key, boolean read) {
         SeriesFilter filter = SeriesFilter.ofSelect(condition(text), "v"::equals);
         assertThat(filter.series().matches(SeriesKey.ofCanonical(key))).isEqualTo(read);

@@ -80,10 +80,9 @@ public final class Accounts {
         try {
             Credentials given =
                     Credentials.of(user, password, authorization)
-                            .orElseThrow(
-                                    () ->
-                                            AccessRefusedException.unknown(
-                                                    "unable to parse authentication credentials"));
+                            .orElseThrow(() ->
+                                    AccessRefusedException.unknown(
+                                            "unable to parse authentication credentials"));
             UserInfo known =
                     given instanceof Credentials.Password pair
                             ? byPassword(pair, address)
@@ -92,11 +91,8 @@ public final class Accounts {
             Function<ClusterImage, Optional<UserInfo>> same =
                     image ->
                             image.user(known.name())
-                                    .filter(
-                                            now ->
-                                                    byToken
-                                                            || now.password()
-                                                                    .equals(known.password()));
+                                    .filter(now ->
+                                            byToken || now.password().equals(known.password()));
             return new UserAccess(
                     known, () -> same.apply(cluster.image()), () -> same.apply(newest.image()));
         } catch (AccessRefusedException e) {

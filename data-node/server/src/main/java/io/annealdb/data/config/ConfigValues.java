@@ -29,20 +29,18 @@ public final class ConfigValues {
     public static ConfigValues of(List<ConfigKey> known, Map<String, String> given) {
         Map<String, ConfigKey> keys = new LinkedHashMap<>();
         known.forEach(key -> keys.put(key.path(), key));
-        given.forEach(
-                (path, text) -> {
-                    ConfigKey key = keys.get(path);
-                    if (key == null) {
-                        throw new ConfigException(
-                                "unknown setting " + path + "." + suggestion(path, known));
-                    }
-                    try {
-                        key.kind().check(text);
-                    } catch (IllegalArgumentException e) {
-                        throw new ConfigException(
-                                path + " = \"" + text + "\": " + e.getMessage() + ".");
-                    }
-                });
+        given.forEach((path, text) -> {
+            ConfigKey key = keys.get(path);
+            if (key == null) {
+                throw new ConfigException(
+                        "unknown setting " + path + "." + suggestion(path, known));
+            }
+            try {
+                key.kind().check(text);
+            } catch (IllegalArgumentException e) {
+                throw new ConfigException(path + " = \"" + text + "\": " + e.getMessage() + ".");
+            }
+        });
         return new ConfigValues(keys, new HashMap<>(given));
     }
 

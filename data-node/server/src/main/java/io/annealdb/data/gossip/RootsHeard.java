@@ -30,15 +30,13 @@ public final class RootsHeard {
      */
     public void look(Map<ShardId, Long> own, Map<NodeId, Map<ShardId, Long>> theirs) {
         Set<Seen> unequal = new HashSet<>();
-        theirs.forEach(
-                (peer, roots) ->
-                        roots.forEach(
-                                (shard, root) -> {
-                                    Long mine = own.get(shard);
-                                    if (mine != null && !mine.equals(root)) {
-                                        unequal.add(new Seen(peer, shard, mine, root));
-                                    }
-                                }));
+        theirs.forEach((peer, roots) ->
+                roots.forEach((shard, root) -> {
+                    Long mine = own.get(shard);
+                    if (mine != null && !mine.equals(root)) {
+                        unequal.add(new Seen(peer, shard, mine, root));
+                    }
+                }));
         unequalTwice = unequal.stream().filter(unequalBefore::contains).collect(Collectors.toSet());
         unequalBefore = unequal;
     }
@@ -48,10 +46,9 @@ public final class RootsHeard {
         Map<NodeId, List<ShardId>> byPeer = new HashMap<>();
         unequalTwice.stream()
                 .sorted(Comparator.comparing(Seen::shard))
-                .forEach(
-                        seen ->
-                                byPeer.computeIfAbsent(seen.peer(), peer -> new ArrayList<>())
-                                        .add(seen.shard()));
+                .forEach(seen ->
+                        byPeer.computeIfAbsent(seen.peer(), peer -> new ArrayList<>())
+                                .add(seen.shard()));
         return byPeer;
     }
 }

@@ -147,19 +147,17 @@ public final class RumourMill {
         }
         Set<Subject> wanted = new HashSet<>();
         if (!whisper.known().isEmpty()) {
-            known.forEach(
-                    (subject, rumour) -> {
-                        if (rumour.version() > whisper.known().getOrDefault(subject, 0L)) {
-                            better.add(subject);
+            known.forEach((subject, rumour) -> {
+                if (rumour.version() > whisper.known().getOrDefault(subject, 0L)) {
+                    better.add(subject);
+                }
+            });
+            whisper.known()
+                    .forEach((subject, version) -> {
+                        if (version > versionOf(subject)) {
+                            wanted.add(subject);
                         }
                     });
-            whisper.known()
-                    .forEach(
-                            (subject, version) -> {
-                                if (version > versionOf(subject)) {
-                                    wanted.add(subject);
-                                }
-                            });
         }
         whisper.wanted().stream().filter(known::containsKey).forEach(better::add);
         return new Whisper(upTo(better.stream().sorted().toList()), Map.of(), wanted, stale);

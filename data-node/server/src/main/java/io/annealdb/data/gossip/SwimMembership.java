@@ -65,35 +65,30 @@ public final class SwimMembership implements Membership {
                         .externalHost(settings.host())
                         .externalPort(settings.bind().getPort())
                         .metadataTimeout(METADATA_TIMEOUT_MILLIS)
-                        .transport(
-                                transport ->
-                                        transport
-                                                .port(settings.bind().getPort())
-                                                .messageCodec(new SwimMessageCodec())
-                                                .transportFactory(
-                                                        new SwimTransport(
-                                                                settings.bind(), security)))
-                        .failureDetector(
-                                detector ->
-                                        detector.pingInterval(PING_EVERY_MILLIS)
-                                                .pingTimeout(PING_TIMEOUT_MILLIS))
+                        .transport(transport ->
+                                transport
+                                        .port(settings.bind().getPort())
+                                        .messageCodec(new SwimMessageCodec())
+                                        .transportFactory(
+                                                new SwimTransport(settings.bind(), security)))
+                        .failureDetector(detector ->
+                                detector.pingInterval(PING_EVERY_MILLIS)
+                                        .pingTimeout(PING_TIMEOUT_MILLIS))
                         .gossip(gossip -> gossip.gossipInterval(GOSSIP_EVERY_MILLIS))
-                        .membership(
-                                membership ->
-                                        membership
-                                                .namespace("anneal-" + settings.clusterId())
-                                                .syncInterval(SYNC_EVERY_MILLIS)
-                                                .seedMembers(settings.seeds()));
+                        .membership(membership ->
+                                membership
+                                        .namespace("anneal-" + settings.clusterId())
+                                        .syncInterval(SYNC_EVERY_MILLIS)
+                                        .seedMembers(settings.seeds()));
         cluster =
                 new ClusterImpl(config)
-                        .handler(
-                                started ->
-                                        new ClusterMessageHandler() {
-                                            @Override
-                                            public void onMembershipEvent(MembershipEvent event) {
-                                                happened(event, listener);
-                                            }
-                                        })
+                        .handler(started ->
+                                new ClusterMessageHandler() {
+                                    @Override
+                                    public void onMembershipEvent(MembershipEvent event) {
+                                        happened(event, listener);
+                                    }
+                                })
                         .startAwait();
     }
 

@@ -66,14 +66,13 @@ final class SwimTls {
         engine.setSSLParameters(parameters);
         SslHandler handler = new SslHandler(engine);
         handler.handshakeFuture()
-                .addListener(
-                        done -> {
-                            if (done.isSuccess()) {
-                                opened(handler, channel);
-                            } else {
-                                refusals.failed(channel.remoteAddress(), done.cause());
-                            }
-                        });
+                .addListener(done -> {
+                    if (done.isSuccess()) {
+                        opened(handler, channel);
+                    } else {
+                        refusals.failed(channel.remoteAddress(), done.cause());
+                    }
+                });
         channel.pipeline().addFirst(handler);
     }
 
@@ -94,15 +93,13 @@ final class SwimTls {
         protected SslHandler newSslHandler(ChannelHandlerContext context, SslContext ssl) {
             SslHandler handler = super.newSslHandler(context, ssl);
             handler.handshakeFuture()
-                    .addListener(
-                            done -> {
-                                if (done.isSuccess()) {
-                                    opened(handler, context.channel());
-                                } else {
-                                    refusals.refused(
-                                            context.channel().remoteAddress(), done.cause());
-                                }
-                            });
+                    .addListener(done -> {
+                        if (done.isSuccess()) {
+                            opened(handler, context.channel());
+                        } else {
+                            refusals.refused(context.channel().remoteAddress(), done.cause());
+                        }
+                    });
             return handler;
         }
 

@@ -65,13 +65,11 @@ record SwimTransport(InetSocketAddress bind, Optional<SwimTls> tls) implements T
                     .bindAddress(() -> at)
                     .childOption(ChannelOption.TCP_NODELAY, true)
                     .childOption(ChannelOption.SO_KEEPALIVE, true)
-                    .doOnChannelInit(
-                            (observer, channel, remote) -> {
-                                channel.pipeline()
-                                        .addFirst(new FirstFrame(newcomers, FirstFrame.PATIENCE));
-                                frame(channel.pipeline(), config);
-                                tls.ifPresent(own -> own.answer(channel));
-                            })
+                    .doOnChannelInit((observer, channel, remote) -> {
+                        channel.pipeline().addFirst(new FirstFrame(newcomers, FirstFrame.PATIENCE));
+                        frame(channel.pipeline(), config);
+                        tls.ifPresent(own -> own.answer(channel));
+                    })
                     .handle((in, out) -> in.receive().retain().doOnNext(context::onMessage).then())
                     .bind()
                     .cast(DisposableServer.class);
@@ -84,17 +82,12 @@ record SwimTransport(InetSocketAddress bind, Optional<SwimTls> tls) implements T
 
         @Override
         public Mono<Connection> connect(String address) {
-            return Mono.deferContextual(
-                    around ->
-                            Mono.fromCallable(() -> target(address))
-                                    .subscribeOn(Schedulers.boundedElastic())
-                                    .flatMap(
-                                            target ->
-                                                    open(
-                                                            address,
-                                                            target,
-                                                            around.get(SenderContext.class)))
-                                    .cast(Connection.class));
+            return Mono.deferContextual(around ->
+                    Mono.fromCallable(() -> target(address))
+                            .subscribeOn(Schedulers.boundedElastic())
+                            .flatMap(target ->
+                                    open(address, target, around.get(SenderContext.class)))
+                            .cast(Connection.class));
         }
 
         /**
@@ -118,33 +111,29 @@ record SwimTransport(InetSocketAddress bind, Optional<SwimTls> tls) implements T
                     .option(ChannelOption.TCP_NODELAY, true)
                     .option(ChannelOption.SO_KEEPALIVE, true)
                     .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, config.connectTimeout())
-                    .doOnChannelInit(
-                            (observer, channel, remote) -> {
-                                frame(channel.pipeline(), config);
-                                if (target.secured()) {
-                                    tls.get()
-                                            .call(
-                                                    channel,
-                                                    Transport.parseHost(address),
-                                                    Transport.parsePort(address));
-                                }
-                            })
+                    .doOnChannelInit((observer, channel, remote) -> {
+                        frame(channel.pipeline(), config);
+                        if (target.secured()) {
+                            tls.get()
+                                    .call(
+                                            channel,
+                                            Transport.parseHost(address),
+                                            Transport.parsePort(address));
+                        }
+                    })
                     .connect();
         }
 
         @Override
         public Mono<Void> send(Message message) {
-            return Mono.deferContextual(
-                    around ->
-                            around.get(Connection.class)
-                                    .outbound()
-                                    .sendObject(
-                                            Mono.just(message)
-                                                    .map(
-                                                            around.get(SenderContext.class)
-                                                                    .messageEncoder()),
-                                            flush -> true)
-                                    .then());
+            return Mono.deferContextual(around ->
+                    around.get(Connection.class)
+                            .outbound()
+                            .sendObject(
+                                    Mono.just(message)
+                                            .map(around.get(SenderContext.class).messageEncoder()),
+                                    flush -> true)
+                            .then());
         }
     }
 }

@@ -81,18 +81,17 @@ final class HintCalls {
         }
         List<Call> calls = new ArrayList<>();
         deletes.values().forEach(targets -> calls.addAll(send(peer, targets)));
-        rows.forEach(
-                (to, together) ->
-                        calls.add(
-                                new Call(
-                                        together,
-                                        peer.write(
-                                                ShardWrite.ofEncoded(
-                                                        to.shard,
-                                                        to.databaseId,
-                                                        encoded(together),
-                                                        to.ownerEpoch),
-                                                timeouts))));
+        rows.forEach((to, together) ->
+                calls.add(
+                        new Call(
+                                together,
+                                peer.write(
+                                        ShardWrite.ofEncoded(
+                                                to.shard,
+                                                to.databaseId,
+                                                encoded(together),
+                                                to.ownerEpoch),
+                                        timeouts))));
         return calls;
     }
 

@@ -191,13 +191,12 @@ final class HintDelivery {
             }
             pause = Optional.empty();
         }
-        slots.take(
-                () -> {
-                    synchronized (this) {
-                        state = State.SENDING;
-                    }
-                    step();
-                });
+        slots.take(() -> {
+            synchronized (this) {
+                state = State.SENDING;
+            }
+            step();
+        });
     }
 
     /** One of the things that a turn consists of. */
@@ -220,20 +219,19 @@ final class HintDelivery {
 
     /** Sends one batch; what comes of it schedules the next step. */
     private void step() {
-        guarded(
-                () -> {
-                    if (over()) {
-                        return;
-                    }
-                    long now = clock.millis();
-                    Batch batch = queue.next(pace.batchBytes, expiredBefore(now));
-                    if (batch.isEmpty()) {
-                        emptied();
-                        return;
-                    }
-                    expire(wanted(batch.expired()), now);
-                    send(batch, batch.hints());
-                });
+        guarded(() -> {
+            if (over()) {
+                return;
+            }
+            long now = clock.millis();
+            Batch batch = queue.next(pace.batchBytes, expiredBefore(now));
+            if (batch.isEmpty()) {
+                emptied();
+                return;
+            }
+            expire(wanted(batch.expired()), now);
+            send(batch, batch.hints());
+        });
     }
 
     /**

@@ -216,12 +216,11 @@ public final class HintQueues implements Closeable {
         } catch (IOException e) {
             LOG.warn("Hints that were set aside cannot be counted: {}", e.toString());
         }
-        queues().forEach(
-                        (node, queue) -> {
-                            if (isObsolete(node, queue)) {
-                                metrics.removeMatching(MetricFilter.startsWith("hh." + node + "."));
-                            }
-                        });
+        queues().forEach((node, queue) -> {
+            if (isObsolete(node, queue)) {
+                metrics.removeMatching(MetricFilter.startsWith("hh." + node + "."));
+            }
+        });
     }
 
     /** What waits here for a node. */

@@ -75,13 +75,12 @@ public final class HintSender implements HintQueues.Listener, Closeable {
         queues.onAppend(this);
         around.health().onReturn(node -> known(node).ifPresent(HintDelivery::returned));
         queues.queues()
-                .forEach(
-                        (node, queue) -> {
-                            HintDelivery delivery = delivery(node, queue);
-                            if (queue.bytes() > 0) {
-                                delivery.appended();
-                            }
-                        });
+                .forEach((node, queue) -> {
+                    HintDelivery delivery = delivery(node, queue);
+                    if (queue.bytes() > 0) {
+                        delivery.appended();
+                    }
+                });
         if (queues.unassigned().bytes() > 0) {
             unassigned.appended();
         }

@@ -73,17 +73,13 @@ final class UnassignedDelivery {
             List<List<Hint>> groups = byPolicy(batch);
             List<CompletableFuture<Resolved>> parts = groups.stream().map(this::resolve).toList();
             CompletableFuture.allOf(parts.toArray(CompletableFuture[]::new))
-                    .whenComplete(
-                            (none, failure) -> {
-                                if (failure != null) {
-                                    failed(failure);
-                                } else {
-                                    resolved(
-                                            batch,
-                                            groups,
-                                            parts.stream().map(p -> p.join()).toList());
-                                }
-                            });
+                    .whenComplete((none, failure) -> {
+                        if (failure != null) {
+                            failed(failure);
+                        } else {
+                            resolved(batch, groups, parts.stream().map(p -> p.join()).toList());
+                        }
+                    });
         } catch (IOException | RuntimeException | Error e) {
             failed(e);
         }

@@ -36,16 +36,14 @@ final class CountedWrites implements Endpoint {
     @Override
     public Optional<CompletableFuture<Void>> tryServe(Exchange exchange, byte[] body) {
         return writes.tryServe(exchange, body)
-                .map(
-                        write -> {
-                            requests.inc();
-                            return write.whenComplete(
-                                    (none, failure) -> {
-                                        if (failure != null) {
-                                            count(failure);
-                                        }
-                                    });
-                        });
+                .map(write -> {
+                    requests.inc();
+                    return write.whenComplete((none, failure) -> {
+                        if (failure != null) {
+                            count(failure);
+                        }
+                    });
+                });
     }
 
     private void count(Throwable failure) {

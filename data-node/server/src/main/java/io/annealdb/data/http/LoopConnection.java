@@ -64,11 +64,10 @@ class LoopConnection extends HttpConnection {
     }
 
     private void continueIn(Executor executor, Runnable rest) {
-        executor.execute(
-                () -> {
-                    loops.endRequest();
-                    rest.run();
-                });
+        executor.execute(() -> {
+            loops.endRequest();
+            rest.run();
+        });
     }
 
     private Executor pool() {
@@ -114,14 +113,13 @@ class LoopConnection extends HttpConnection {
     }
 
     private void queueRead() {
-        loop.executeRead(
-                () -> {
-                    if (loops.hasRoom()) {
-                        onFillable();
-                    } else {
-                        pool().execute(this);
-                    }
-                });
+        loop.executeRead(() -> {
+            if (loops.hasRoom()) {
+                onFillable();
+            } else {
+                pool().execute(this);
+            }
+        });
     }
 
     /** Jetty keeps the buffer of the last request until it has read again. */

@@ -32,14 +32,13 @@ final class LoopWrite {
      * @param failed receives the endpoint that answers then, which needs a thread of the pool
      */
     void whenEnded(Runnable acknowledged, Consumer<Endpoint> failed) {
-        stored.whenComplete(
-                (none, failure) -> {
-                    if (failure == null) {
-                        acknowledged.run();
-                    } else {
-                        failed.accept(exchange -> refuse(exchange, failure));
-                    }
-                });
+        stored.whenComplete((none, failure) -> {
+            if (failure == null) {
+                acknowledged.run();
+            } else {
+                failed.accept(exchange -> refuse(exchange, failure));
+            }
+        });
     }
 
     private static void refuse(Exchange exchange, Throwable failure) {

@@ -25,13 +25,11 @@ final class PrometheusBody {
     /** Looks at the headers of a write before its body is read. */
     Endpoint checked(Endpoint write) {
         return exchange -> {
-            orRefused(
-                    () -> {
-                        RemoteWrite.check(
-                                exchange.header("Content-Type"),
-                                exchange.header("Content-Encoding"));
-                        return null;
-                    });
+            orRefused(() -> {
+                RemoteWrite.check(
+                        exchange.header("Content-Type"), exchange.header("Content-Encoding"));
+                return null;
+            });
             write.serve(exchange);
         };
     }

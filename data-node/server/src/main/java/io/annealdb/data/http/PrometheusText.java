@@ -40,9 +40,8 @@ public final class PrometheusText {
     public byte[] now() throws IOException {
         Map<String, Timer> timers = new HashMap<>();
         metrics.getTimers()
-                .forEach(
-                        (name, timer) ->
-                                timers.put(PrometheusNaming.sanitizeMetricName(name), timer));
+                .forEach((name, timer) ->
+                        timers.put(PrometheusNaming.sanitizeMetricName(name), timer));
         List<MetricSnapshot> described =
                 registry.scrape().stream().map(metric -> described(metric, timers)).toList();
         ByteArrayOutputStream text = new ByteArrayOutputStream();

@@ -60,13 +60,11 @@ final class RepairRoutes {
     Router add(Router router, UnaryOperator<Endpoint> forAdmins) {
         router.add(ROOT, POST, forAdmins.apply(ownPage(this::start)));
         router.add(ROOT + "/preview", POST, forAdmins.apply(ownPage(this::preview)));
-        CHANGES.forEach(
-                (verb, state) ->
-                        router.add(
-                                ROOT + "/" + Router.ANY + "/" + verb,
-                                POST,
-                                forAdmins.apply(
-                                        ownPage(exchange -> change(exchange, verb, state)))));
+        CHANGES.forEach((verb, state) ->
+                router.add(
+                        ROOT + "/" + Router.ANY + "/" + verb,
+                        POST,
+                        forAdmins.apply(ownPage(exchange -> change(exchange, verb, state)))));
         return router;
     }
 
@@ -196,12 +194,11 @@ final class RepairRoutes {
             throw new Refusal(400, "send a JSON object, {} at the least");
         }
         asked.fieldNames()
-                .forEachRemaining(
-                        name -> {
-                            if (!known.contains(name)) {
-                                throw new Refusal(400, "unknown field \"" + name + "\"");
-                            }
-                        });
+                .forEachRemaining(name -> {
+                    if (!known.contains(name)) {
+                        throw new Refusal(400, "unknown field \"" + name + "\"");
+                    }
+                });
         return asked;
     }
 

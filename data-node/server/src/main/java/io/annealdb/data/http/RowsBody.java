@@ -108,15 +108,14 @@ final class RowsBody {
         boolean[] series = new boolean[rows.seriesCount()];
         boolean[] shapes = new boolean[rows.shapeCount()];
         return IntStream.range(0, rows.size())
-                .filter(
-                        row -> {
-                            int itsSeries = rows.seriesIndex(row);
-                            int itsShape = rows.shapeIndex(row);
-                            boolean shown = series[itsSeries] && shapes[itsShape];
-                            series[itsSeries] = true;
-                            shapes[itsShape] = true;
-                            return !shown;
-                        })
+                .filter(row -> {
+                    int itsSeries = rows.seriesIndex(row);
+                    int itsShape = rows.shapeIndex(row);
+                    boolean shown = series[itsSeries] && shapes[itsShape];
+                    series[itsSeries] = true;
+                    shapes[itsShape] = true;
+                    return !shown;
+                })
                 .toArray();
     }
 

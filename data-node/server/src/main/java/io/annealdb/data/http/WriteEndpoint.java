@@ -166,16 +166,14 @@ final class WriteEndpoint implements Endpoint {
             return Optional.empty();
         }
         return points.tryWrite(to.database, to.retentionPolicy, lines.rows(), level)
-                .map(
-                        write ->
-                                write.thenAccept(
-                                        outcome -> {
-                                            timed.stop();
-                                            bytesRead.mark(body.length);
-                                            UnstoredLines unstored = new UnstoredLines();
-                                            check(outcome, unstored);
-                                            unstored.refuseIfAny();
-                                        }));
+                .map(write ->
+                        write.thenAccept(outcome -> {
+                            timed.stop();
+                            bytesRead.mark(body.length);
+                            UnstoredLines unstored = new UnstoredLines();
+                            check(outcome, unstored);
+                            unstored.refuseIfAny();
+                        }));
     }
 
     private long nowNanos() {

@@ -299,11 +299,10 @@ public final class LocalReads implements ShardReads {
             return shard.trouble();
         }
         return missed.apply(shard)
-                .map(
-                        certificate ->
-                                "it is behind the certificate of repair "
-                                        + certificate.repairId()
-                                        + "; the next repair resets it")
+                .map(certificate ->
+                        "it is behind the certificate of repair "
+                                + certificate.repairId()
+                                + "; the next repair resets it")
                 .orElse("");
     }
 

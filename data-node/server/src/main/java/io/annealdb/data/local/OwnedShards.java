@@ -357,10 +357,9 @@ public final class OwnedShards {
         ShardId id = place.shard().id();
         if (engine.spec(id)
                 .filter(spec -> place.shard().broughtBack() || spec.database().equals(REOPENED))
-                .filter(
-                        spec ->
-                                !spec.database().equals(place.database().name())
-                                        || !spec.retentionPolicy().equals(place.policy().name()))
+                .filter(spec ->
+                        !spec.database().equals(place.database().name())
+                                || !spec.retentionPolicy().equals(place.policy().name()))
                 .isPresent()) {
             engine.keepDropped(id);
         }

@@ -238,13 +238,10 @@ final class UnownedShards {
     /** Meta has heard since the owners changed that all of them hold the same. */
     private static boolean isCertifiedWithoutIt(ClusterImage image, ShardId id) {
         return image.shard(id)
-                .flatMap(
-                        place ->
-                                image.certificate(id)
-                                        .filter(
-                                                certificate ->
-                                                        certificate.ownerEpoch()
-                                                                == place.shard().ownerEpoch()))
+                .flatMap(place ->
+                        image.certificate(id)
+                                .filter(certificate ->
+                                        certificate.ownerEpoch() == place.shard().ownerEpoch()))
                 .isPresent();
     }
 }

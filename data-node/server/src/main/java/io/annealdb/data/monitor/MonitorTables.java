@@ -26,15 +26,14 @@ public record MonitorTables(
     private static List<ResultSeries> tables(List<Statistic> all, String module) {
         return all.stream()
                 .filter(each -> module == null || each.name().equals(module))
-                .map(
-                        each ->
-                                new ResultSeries(
-                                        each.name(),
-                                        each.tags(),
-                                        List.copyOf(each.values().keySet()),
-                                        false,
-                                        Collections.singletonList(each.values().values().toArray())
-                                                .iterator()))
+                .map(each ->
+                        new ResultSeries(
+                                each.name(),
+                                each.tags(),
+                                List.copyOf(each.values().keySet()),
+                                false,
+                                Collections.singletonList(each.values().values().toArray())
+                                        .iterator()))
                 .toList();
     }
 }

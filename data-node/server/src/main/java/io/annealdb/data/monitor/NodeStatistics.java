@@ -83,14 +83,12 @@ public final class NodeStatistics {
         KNOWN.forEach((name, fields) -> all.add(known(name, fields, reader)));
         all.addAll(others(reader));
         engine.seriesCounts()
-                .forEach(
-                        (database, series) ->
-                                all.add(
-                                        new Statistic(
-                                                "database",
-                                                new TreeMap<>(Map.of("database", database)),
-                                                new TreeMap<>(
-                                                        Map.of("numSeries", (long) series)))));
+                .forEach((database, series) ->
+                        all.add(
+                                new Statistic(
+                                        "database",
+                                        new TreeMap<>(Map.of("database", database)),
+                                        new TreeMap<>(Map.of("numSeries", (long) series)))));
         engine.loadedShards().forEach(shard -> all.add(shard(shard)));
         all.sort(java.util.Comparator.comparing(Statistic::name));
         return all;
@@ -98,9 +96,8 @@ public final class NodeStatistics {
 
     private Statistic known(String name, Map<String, String> fields, MetricReader reader) {
         SortedMap<String, Object> values = new TreeMap<>();
-        fields.forEach(
-                (field, metric) ->
-                        reader.value(metric).ifPresent(value -> values.put(field, value)));
+        fields.forEach((field, metric) ->
+                reader.value(metric).ifPresent(value -> values.put(field, value)));
         if (name.equals("runtime")) {
             values.put("NumGC", collections(reader, "count"));
             values.put("PauseTotalNs", 1_000_000 * collections(reader, "time"));
@@ -141,18 +138,15 @@ public final class NodeStatistics {
                     .put(field, value.get());
         }
         List<Statistic> out = new ArrayList<>();
-        byNameAndPeer.forEach(
-                (module, peers) ->
-                        peers.forEach(
-                                (peer, values) ->
-                                        out.add(
-                                                new Statistic(
-                                                        module,
-                                                        peer.isEmpty()
-                                                                ? new TreeMap<>()
-                                                                : new TreeMap<>(
-                                                                        Map.of("node", peer)),
-                                                        values))));
+        byNameAndPeer.forEach((module, peers) ->
+                peers.forEach((peer, values) ->
+                        out.add(
+                                new Statistic(
+                                        module,
+                                        peer.isEmpty()
+                                                ? new TreeMap<>()
+                                                : new TreeMap<>(Map.of("node", peer)),
+                                        values))));
         return out;
     }
 

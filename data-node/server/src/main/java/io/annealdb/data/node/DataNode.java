@@ -274,11 +274,10 @@ public final class DataNode implements Closeable {
             engine.loadNewest();
         }
         Executor afterReplay = afterReplay(engine, scheduler);
-        swimStart.ifPresent(
-                prepared -> {
-                    parts.images().onChange(image -> prepared.startIfSeeded(afterReplay));
-                    prepared.startIfSeeded(afterReplay);
-                });
+        swimStart.ifPresent(prepared -> {
+            parts.images().onChange(image -> prepared.startIfSeeded(afterReplay));
+            prepared.startIfSeeded(afterReplay);
+        });
         if (config.cluster().warmsUp()) {
             warmUp(() -> api.requests() + answers.calls(), steady, scheduler);
         }
@@ -301,11 +300,10 @@ public final class DataNode implements Closeable {
     /** For work that is less urgent than the replay of the newest shards' logs. */
     private static Executor afterReplay(Engine engine, Scheduler scheduler) {
         return work ->
-                scheduler.execute(
-                        () -> {
-                            engine.awaitNewest();
-                            work.run();
-                        });
+                scheduler.execute(() -> {
+                    engine.awaitNewest();
+                    work.run();
+                });
     }
 
     /**

@@ -216,12 +216,11 @@ public final class DataNodeParts implements Closeable {
                         () -> heartbeat(report),
                         answer -> {
                             images.afterHeartbeat(answer);
-                            answer.ifPresent(
-                                    reply -> {
-                                        images.heardFromMeta(reply.getImageVersion());
-                                        keptDeletes.received(reply);
-                                        around.hybrid().resumeAbove(reply.getPromised());
-                                    });
+                            answer.ifPresent(reply -> {
+                                images.heardFromMeta(reply.getImageVersion());
+                                keptDeletes.received(reply);
+                                around.hybrid().resumeAbove(reply.getPromised());
+                            });
                         });
         scrubber =
                 new Scrubber(

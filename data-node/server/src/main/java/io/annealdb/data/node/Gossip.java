@@ -99,10 +99,9 @@ final class Gossip implements Membership.Listener, Closeable {
         if (image.version() > 0) {
             mill.tell(new Rumour(Subject.IMAGE, image.version(), new byte[0]));
         }
-        mill.retain(
-                subject ->
-                        subject.kind() == Kind.IMAGE
-                                || image.dataNode(new NodeId(subject.node())).isPresent());
+        mill.retain(subject ->
+                subject.kind() == Kind.IMAGE
+                        || image.dataNode(new NodeId(subject.node())).isPresent());
     }
 
     private void look() {
@@ -112,12 +111,11 @@ final class Gossip implements Membership.Listener, Closeable {
             return; // nobody has a copy to compare with
         }
         news.roots(mill::tell)
-                .ifPresent(
-                        own -> {
-                            synchronized (rootsHeard) {
-                                rootsHeard.look(own, OwnNews.rootsHeard(mill, others));
-                            }
-                        });
+                .ifPresent(own -> {
+                    synchronized (rootsHeard) {
+                        rootsHeard.look(own, OwnNews.rootsHeard(mill, others));
+                    }
+                });
     }
 
     private List<NodeId> others() {

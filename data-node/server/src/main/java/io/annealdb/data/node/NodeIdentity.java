@@ -54,12 +54,11 @@ public final class NodeIdentity implements Identity {
                         .setProtocolVersion(PROTOCOL_VERSION)
                         .setClock(clock.now())
                         .setWall(time.wallMillis());
-        membership.ifPresent(
-                as ->
-                        out.setClusterId(as.clusterId())
-                                .setNodeId(as.node().value())
-                                .setIncarnation(as.incarnation())
-                                .setImageVersion(as.imageVersion()));
+        membership.ifPresent(as ->
+                out.setClusterId(as.clusterId())
+                        .setNodeId(as.node().value())
+                        .setIncarnation(as.incarnation())
+                        .setImageVersion(as.imageVersion()));
         return ClientRequest.mark(out).build();
     }
 

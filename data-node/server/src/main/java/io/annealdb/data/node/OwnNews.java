@@ -205,13 +205,12 @@ final class OwnNews {
 
     static Optional<NodeLoadProto> loadHeard(RumourMill mill, NodeId node) {
         return mill.about(Subject.of(Kind.LOAD, node))
-                .flatMap(
-                        rumour -> {
-                            try {
-                                return Optional.of(NodeLoadProto.parseFrom(rumour.body()));
-                            } catch (InvalidProtocolBufferException e) {
-                                return Optional.empty();
-                            }
-                        });
+                .flatMap(rumour -> {
+                    try {
+                        return Optional.of(NodeLoadProto.parseFrom(rumour.body()));
+                    } catch (InvalidProtocolBufferException e) {
+                        return Optional.empty();
+                    }
+                });
     }
 }

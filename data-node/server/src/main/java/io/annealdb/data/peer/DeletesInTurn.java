@@ -15,11 +15,10 @@ public final class DeletesInTurn {
         for (ShardDelete target : targets) {
             previous =
                     previous.handle((reply, failure) -> failure)
-                            .thenCompose(
-                                    failure ->
-                                            isSilence(failure)
-                                                    ? CompletableFuture.failedFuture(failure)
-                                                    : peer.delete(target));
+                            .thenCompose(failure ->
+                                    isSilence(failure)
+                                            ? CompletableFuture.failedFuture(failure)
+                                            : peer.delete(target));
             replies.add(previous);
         }
         return replies;

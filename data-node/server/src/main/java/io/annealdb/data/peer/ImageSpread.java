@@ -58,11 +58,10 @@ public final class ImageSpread {
 
     private CompletableFuture<Boolean> askAndNoteIfLate(NodeId peer, long version) {
         CompletableFuture<Boolean> call = peers.peer(peer).awaitImage(version);
-        return call.whenComplete(
-                (inTime, never) -> {
-                    if (!inTime) {
-                        late.put(peer, call);
-                    }
-                });
+        return call.whenComplete((inTime, never) -> {
+            if (!inTime) {
+                late.put(peer, call);
+            }
+        });
     }
 }

@@ -132,14 +132,11 @@ public final class PeerWatch implements Closeable {
     private void tick() {
         synchronized (asked) {
             filled.values()
-                    .removeIf(
-                            at ->
-                                    others().stream()
-                                            .map(asked::get)
-                                            .allMatch(
-                                                    state ->
-                                                            state != null
-                                                                    && state.confirmedMillis > at));
+                    .removeIf(at ->
+                            others().stream()
+                                    .map(asked::get)
+                                    .allMatch(
+                                            state -> state != null && state.confirmedMillis > at));
         }
         debts.keySet().retainAll(others());
         for (NodeId node : others()) {
@@ -236,14 +233,13 @@ public final class PeerWatch implements Closeable {
             state.asking = ended;
             state.atMillis = clock.millis();
         }
-        scheduler.execute(
-                () -> {
-                    try {
-                        call(node, began);
-                    } finally {
-                        ended.complete(null);
-                    }
-                });
+        scheduler.execute(() -> {
+            try {
+                call(node, began);
+            } finally {
+                ended.complete(null);
+            }
+        });
         return ended;
     }
 

@@ -23,12 +23,11 @@ final class ClusterChanges {
     private final ImageSpread spread;
     private final InstantSource clock;
     private final FailingCalls calls =
-            new FailingCalls(
-                    last ->
-                            new MetaUnavailableException(
-                                    "Not sent: meta has not answered the previous change, and another"
-                                            + " waits for it. Nothing was changed; try again, and see"
-                                            + " anneal status."));
+            new FailingCalls(last ->
+                    new MetaUnavailableException(
+                            "Not sent: meta has not answered the previous change, and another"
+                                    + " waits for it. Nothing was changed; try again, and see"
+                                    + " anneal status."));
 
     /** For which {@link #isMade} has waited last. */
     private volatile long spreadVersion;

@@ -87,17 +87,15 @@ final class ImageCatalog implements MetadataCatalog {
         ClusterImage image = cluster.image();
         return image.database(name).stream()
                 .flatMap(database -> database.policies().stream())
-                .flatMap(
-                        policy ->
-                                image.subscriptions().stream()
-                                        .filter(each -> each.isOf(name, policy.name())))
-                .map(
-                        each ->
-                                new Subscription(
-                                        each.policy(),
-                                        each.name(),
-                                        each.all() ? "ALL" : "ANY",
-                                        each.destinations()))
+                .flatMap(policy ->
+                        image.subscriptions().stream()
+                                .filter(each -> each.isOf(name, policy.name())))
+                .map(each ->
+                        new Subscription(
+                                each.policy(),
+                                each.name(),
+                                each.all() ? "ALL" : "ANY",
+                                each.destinations()))
                 .toList();
     }
 
@@ -143,11 +141,10 @@ final class ImageCatalog implements MetadataCatalog {
         return new Shard(
                 shard.id().value(),
                 shard.ownerNodes().stream()
-                        .map(
-                                node ->
-                                        image.dataNode(node)
-                                                .map(known -> known.name())
-                                                .orElse(node.toString()))
+                        .map(node ->
+                                image.dataNode(node)
+                                        .map(known -> known.name())
+                                        .orElse(node.toString()))
                         .toList());
     }
 }

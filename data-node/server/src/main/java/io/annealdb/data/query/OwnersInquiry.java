@@ -73,12 +73,11 @@ final class OwnersInquiry<A> {
     static void askAll(Map<ShardReadings, List<Inquiry<?>>> inquiries, Nodes nodes) {
         Object taking = new Object();
         List<OwnersInquiry<?>> open = new ArrayList<>();
-        inquiries.forEach(
-                (readings, some) -> {
-                    for (Inquiry<?> inquiry : some) {
-                        open.add(new OwnersInquiry<>(inquiry, nodes, readings, taking));
-                    }
-                });
+        inquiries.forEach((readings, some) -> {
+            for (Inquiry<?> inquiry : some) {
+                open.add(new OwnersInquiry<>(inquiry, nodes, readings, taking));
+            }
+        });
         while (!open.isEmpty()) {
             try {
                 Map<NodeId, PeersShards<?>> lastSent = new HashMap<>();
@@ -110,16 +109,15 @@ final class OwnersInquiry<A> {
         }
         left = new ArrayList<>();
         List<Callable<PeersShards<A>>> calls = new ArrayList<>();
-        byOwner.forEach(
-                (owner, some) -> {
-                    PeersShards<A> ofPeer = new PeersShards<>(nodes.peers.peer(owner), some, each);
-                    if (ofPeer.send(question, readings, lastSent.get(owner))) {
-                        lastSent.put(owner, ofPeer);
-                        sent.add(ofPeer);
-                    } else {
-                        calls.add(() -> ofPeer.ask(question, readings));
-                    }
-                });
+        byOwner.forEach((owner, some) -> {
+            PeersShards<A> ofPeer = new PeersShards<>(nodes.peers.peer(owner), some, each);
+            if (ofPeer.send(question, readings, lastSent.get(owner))) {
+                lastSent.put(owner, ofPeer);
+                sent.add(ofPeer);
+            } else {
+                calls.add(() -> ofPeer.ask(question, readings));
+            }
+        });
         called = new SharedWork<>(calls);
         boolean idle = alone && here.isEmpty() && sent.isEmpty();
         for (int helper = idle ? 1 : 0; helper < calls.size(); helper++) {
@@ -136,11 +134,10 @@ final class OwnersInquiry<A> {
                             FailoverShardSource::id);
             nodes.own
                     .askMerged(ids, merged.names().ofShards(here.size()), readings.query()::check)
-                    .ifPresent(
-                            union -> {
-                                answered.addAll(union.shards());
-                                each.accept(here.get(0), union.answer());
-                            });
+                    .ifPresent(union -> {
+                        answered.addAll(union.shards());
+                        each.accept(here.get(0), union.answer());
+                    });
         }
         for (FailoverShardSource shard : here) {
             if (!answered.contains(shard.id())) {

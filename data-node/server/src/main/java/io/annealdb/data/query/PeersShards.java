@@ -59,11 +59,10 @@ final class PeersShards<A> implements Peer.Answers<A>, AutoCloseable {
                 throw new PeerException(
                         peer.node(), PeerException.Kind.TIMED_OUT, "does not answer");
             }
-            scope.call(
-                    () -> {
-                        sent.get().receive(this);
-                        return null;
-                    });
+            scope.call(() -> {
+                sent.get().receive(this);
+                return null;
+            });
             requireAll();
         } catch (PeerException e) {
             List.copyOf(open.keySet()).forEach(shard -> refused(shard, e));
@@ -85,11 +84,10 @@ final class PeersShards<A> implements Peer.Answers<A>, AutoCloseable {
 
     PeersShards<A> ask(Question<A> question, ShardReadings readings) {
         try {
-            scope.call(
-                    () -> {
-                        askAll(question, readings);
-                        return null;
-                    });
+            scope.call(() -> {
+                askAll(question, readings);
+                return null;
+            });
             requireAll();
         } catch (PeerException e) {
             List.copyOf(open.keySet()).forEach(shard -> refused(shard, e));

@@ -64,14 +64,13 @@ final class PrefetchedShards implements Prefetch {
                                         FailoverShardSource::wholeOwner,
                                         LinkedHashMap::new,
                                         Collectors.toList()));
-        byOwner.forEach(
-                (owner, shards) -> {
-                    List<ShardId> ids = shards.stream().map(FailoverShardSource::id).toList();
-                    Optional<Peer.Batch> batch =
-                            FailoverShardSource.callTo(shards).call(() -> send.apply(owner, ids));
-                    batch.ifPresent(batches::add);
-                    shards.forEach(shard -> shard.readThrough(this, batch.orElse(null)));
-                });
+        byOwner.forEach((owner, shards) -> {
+            List<ShardId> ids = shards.stream().map(FailoverShardSource::id).toList();
+            Optional<Peer.Batch> batch =
+                    FailoverShardSource.callTo(shards).call(() -> send.apply(owner, ids));
+            batch.ifPresent(batches::add);
+            shards.forEach(shard -> shard.readThrough(this, batch.orElse(null)));
+        });
     }
 
     /**

@@ -42,19 +42,17 @@ public interface StatementAnswer extends Iterator<ResultSeries>, AutoCloseable {
         }
         Map<String, List<ShardId>> byReason = new LinkedHashMap<>();
         incomplete()
-                .forEach(
-                        (shard, why) ->
-                                byReason.computeIfAbsent(why, w -> new ArrayList<>()).add(shard));
+                .forEach((shard, why) ->
+                        byReason.computeIfAbsent(why, w -> new ArrayList<>()).add(shard));
         StringJoiner text = new StringJoiner(". ", "this answer is incomplete. ", "");
-        byReason.forEach(
-                (why, shards) ->
-                        text.add(
-                                (shards.size() == 1 ? "Shard " : "Shards ")
-                                        + shards.stream()
-                                                .map(ShardId::toString)
-                                                .collect(Collectors.joining(", "))
-                                        + ": "
-                                        + why));
+        byReason.forEach((why, shards) ->
+                text.add(
+                        (shards.size() == 1 ? "Shard " : "Shards ")
+                                + shards.stream()
+                                        .map(ShardId::toString)
+                                        .collect(Collectors.joining(", "))
+                                + ": "
+                                + why));
         return List.of(text.toString());
     }
 

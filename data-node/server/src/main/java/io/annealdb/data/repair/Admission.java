@@ -128,10 +128,8 @@ final class Admission {
         ShardId id = shard.spec().id();
         boolean accepted =
                 image.acceptedLosses().stream()
-                        .anyMatch(
-                                loss ->
-                                        loss.shard().equals(id)
-                                                && loss.at() >= ahead.get().millis());
+                        .anyMatch(loss ->
+                                loss.shard().equals(id) && loss.at() >= ahead.get().millis());
         if (!accepted) {
             throw new RefusedException(
                     ("shard %s here is behind the certificate of repair %s, so it may hold what was"

@@ -63,10 +63,8 @@ final class OwnRoots {
             return new OwnerRoot(self, ReplicaHealth.DAMAGED, untold(), 0, 0, e.getMessage());
         }
         return shard.map(copy -> of(copy, question, asked, false))
-                .orElseGet(
-                        () ->
-                                new OwnerRoot(
-                                        self, ReplicaHealth.UNKNOWN, ShardRoot.EMPTY, 0, 0, ""));
+                .orElseGet(() ->
+                        new OwnerRoot(self, ReplicaHealth.UNKNOWN, ShardRoot.EMPTY, 0, 0, ""));
     }
 
     /** Where the files cannot be listed just now, the copy counts as what it was. */

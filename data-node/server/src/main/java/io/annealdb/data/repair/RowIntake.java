@@ -45,11 +45,10 @@ final class RowIntake implements PushSession {
         } else {
             withoutJob
                     .get()
-                    .pass(
-                            () -> {
-                                shard.storeUnsettled(rows);
-                                return rows;
-                            });
+                    .pass(() -> {
+                        shard.storeUnsettled(rows);
+                        return rows;
+                    });
         }
         points += rows.size();
         values += rows.valueCount();

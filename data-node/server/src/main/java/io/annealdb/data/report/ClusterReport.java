@@ -65,22 +65,20 @@ public record ClusterReport(
         ClusterSnapshot view = seen.withEqualAtRest(changing);
         Map<ShardId, String> healths = new HashMap<>();
         ShardCopies.of(view)
-                .forEach(
-                        copies ->
-                                healths.put(
-                                        copies.place().shard().id(),
-                                        health(copies.health(), copies.place(), changing)));
+                .forEach(copies ->
+                        healths.put(
+                                copies.place().shard().id(),
+                                health(copies.health(), copies.place(), changing)));
         Set<ShardId> tooFew =
                 view.image().underReplicated().stream()
                         .map(place -> place.shard().id())
                         .collect(Collectors.toSet());
         List<Shard> shards =
                 ShardsReport.of(view, place -> true).shards().stream()
-                        .map(
-                                shard -> {
-                                    ShardId id = new ShardId(shard.id());
-                                    return new Shard(shard, healths.get(id), tooFew.contains(id));
-                                })
+                        .map(shard -> {
+                            ShardId id = new ShardId(shard.id());
+                            return new Shard(shard, healths.get(id), tooFew.contains(id));
+                        })
                         .toList();
         StatusReport status = StatusReport.of(view, now);
         List<HintsReport.Queue> hints = HintsReport.of(view).queues();

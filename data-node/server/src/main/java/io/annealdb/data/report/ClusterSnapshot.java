@@ -56,12 +56,9 @@ public record ClusterSnapshot(
                 .flatMap(status -> status.getShardsList().stream())
                 .filter(root -> root.getHealth() == ShardHealthProto.WHOLE)
                 .filter(root -> !root.getRoot().isEmpty()) // it is being summed
-                .forEach(
-                        root ->
-                                roots.computeIfAbsent(
-                                                new ShardId(root.getShardId()),
-                                                id -> new HashSet<>())
-                                        .add(root.getRoot()));
+                .forEach(root ->
+                        roots.computeIfAbsent(new ShardId(root.getShardId()), id -> new HashSet<>())
+                                .add(root.getRoot()));
         return image.shards().stream()
                 .filter(place -> roots.getOrDefault(place.shard().id(), Set.of()).size() > 1)
                 .toList();

@@ -27,10 +27,9 @@ public record DebtsReport(List<Debt> debts) {
     public static DebtsReport of(ClusterSnapshot view) {
         return new DebtsReport(
                 view.image().dataNodes().stream()
-                        .flatMap(
-                                node ->
-                                        debtsOn(node.id(), view).stream()
-                                                .map(debt -> debt(debt, node.name(), view)))
+                        .flatMap(node ->
+                                debtsOn(node.id(), view).stream()
+                                        .map(debt -> debt(debt, node.name(), view)))
                         .toList());
     }
 

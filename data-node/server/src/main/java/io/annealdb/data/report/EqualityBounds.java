@@ -62,19 +62,18 @@ record EqualityBounds(String equalBy, List<String> missed, Long withinSeconds) {
         Duration noticed =
                 Duration.ofMillis(config.checkIntervalMillis()).plus(AntiEntropySettings.STANDING);
         return ShardCopies.of(view).stream()
-                .map(
-                        shard ->
-                                new ConvergenceBound(
-                                                noticed,
-                                                Duration.ZERO,
-                                                shard.place().shard().owners().size(),
-                                                shard.copies().stream()
-                                                        .mapToLong(ShardCopies.Copy::bytes)
-                                                        .max()
-                                                        .orElse(0),
-                                                config.rate(),
-                                                CoordinatorTimes.DEFAULT.hopTimeout())
-                                        .latest())
+                .map(shard ->
+                        new ConvergenceBound(
+                                        noticed,
+                                        Duration.ZERO,
+                                        shard.place().shard().owners().size(),
+                                        shard.copies().stream()
+                                                .mapToLong(ShardCopies.Copy::bytes)
+                                                .max()
+                                                .orElse(0),
+                                        config.rate(),
+                                        CoordinatorTimes.DEFAULT.hopTimeout())
+                                .latest())
                 .max(Duration::compareTo)
                 .orElse(noticed);
     }

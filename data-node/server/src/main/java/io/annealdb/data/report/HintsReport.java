@@ -48,18 +48,17 @@ public record HintsReport(List<Queue> queues) {
     private static List<Queue> queues(
             NodeId node, List<HintQueueProto> queues, boolean stale, ClusterSnapshot view) {
         return queues.stream()
-                .map(
-                        queue ->
-                                new Queue(
-                                        view.nameOf(node),
-                                        view.nameOf(queue.getForNode()),
-                                        queue.getBytes(),
-                                        queue.getPoints(),
-                                        Json.timeOfMillis(queue.getOldest()),
-                                        queue.getState(),
-                                        queue.getAsideBytes(),
-                                        queue.getAsidePoints(),
-                                        stale))
+                .map(queue ->
+                        new Queue(
+                                view.nameOf(node),
+                                view.nameOf(queue.getForNode()),
+                                queue.getBytes(),
+                                queue.getPoints(),
+                                Json.timeOfMillis(queue.getOldest()),
+                                queue.getState(),
+                                queue.getAsideBytes(),
+                                queue.getAsidePoints(),
+                                stale))
                 .toList();
     }
 }

@@ -50,15 +50,14 @@ final class Problems {
                         .collect(Collectors.toSet());
         hints.stream()
                 .filter(queue -> queue.state().equals("blocked") && alive.contains(queue.forNode()))
-                .map(
-                        queue ->
-                                Problem.warn(
-                                        "Hints on "
-                                                + queue.on()
-                                                + " for "
-                                                + queue.forNode()
-                                                + " cannot be delivered",
-                                        "anneal hints"))
+                .map(queue ->
+                        Problem.warn(
+                                "Hints on "
+                                        + queue.on()
+                                        + " for "
+                                        + queue.forNode()
+                                        + " cannot be delivered",
+                                "anneal hints"))
                 .forEach(found::add);
         if (!debts.isEmpty()) {
             found.add(

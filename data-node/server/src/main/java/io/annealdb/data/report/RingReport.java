@@ -55,15 +55,14 @@ public record RingReport(
 
     public static RingReport of(RepairJob job, ShardId shard, ClusterImage image) {
         return ring(job, shard)
-                .map(
-                        ring ->
-                                new RingReport(
-                                        job.name(),
-                                        job.state().name().toLowerCase(Locale.ROOT),
-                                        Json.timeOf(job.finished()),
-                                        ring.certified(),
-                                        job.failure().isEmpty() ? ring.note() : job.failure(),
-                                        ring.hops().stream().map(hop -> hop(hop, image)).toList()))
+                .map(ring ->
+                        new RingReport(
+                                job.name(),
+                                job.state().name().toLowerCase(Locale.ROOT),
+                                Json.timeOf(job.finished()),
+                                ring.certified(),
+                                job.failure().isEmpty() ? ring.note() : job.failure(),
+                                ring.hops().stream().map(hop -> hop(hop, image)).toList()))
                 .orElse(NONE);
     }
 

@@ -91,16 +91,13 @@ record ShardCopies(
     private static Map<ShardId, Map<NodeId, ShardRootProto>> held(ClusterSnapshot view) {
         Map<ShardId, Map<NodeId, ShardRootProto>> held = new HashMap<>();
         view.data()
-                .forEach(
-                        (node, status) ->
-                                status.getShardsList()
-                                        .forEach(
-                                                root ->
-                                                        held.computeIfAbsent(
-                                                                        new ShardId(
-                                                                                root.getShardId()),
-                                                                        id -> new HashMap<>())
-                                                                .put(node, root)));
+                .forEach((node, status) ->
+                        status.getShardsList()
+                                .forEach(root ->
+                                        held.computeIfAbsent(
+                                                        new ShardId(root.getShardId()),
+                                                        id -> new HashMap<>())
+                                                .put(node, root)));
         return held;
     }
 
@@ -114,16 +111,15 @@ record ShardCopies(
                             ? new Copy(owner.node(), UNREACHABLE, 0, 0, Optional.empty(), false)
                             : ownCopy(owner, held.get(owner.node())));
         }
-        held.forEach(
-                (node, root) -> {
-                    boolean present =
-                            root.getHealth() != ShardHealthProto.UNKNOWN
-                                            && root.getHealth() != ShardHealthProto.MISSING
-                                    || root.getBytes() > 0; // set aside
-                    if (present && place.shard().owner(node).isEmpty()) {
-                        copies.add(copy(node, ORPHAN, root));
-                    }
-                });
+        held.forEach((node, root) -> {
+            boolean present =
+                    root.getHealth() != ShardHealthProto.UNKNOWN
+                                    && root.getHealth() != ShardHealthProto.MISSING
+                            || root.getBytes() > 0; // set aside
+            if (present && place.shard().owner(node).isEmpty()) {
+                copies.add(copy(node, ORPHAN, root));
+            }
+        });
         ShardId shard = place.shard().id();
         return new ShardCopies(
                 place,

@@ -67,14 +67,13 @@ public record ShardsReport(List<Shard> shards) {
                 Json.timeOfNanos(place.group().range().end()),
                 place.group().isCut() ? Json.timeOfNanos(place.group().writtenTo()) : null,
                 copies.copies().stream()
-                        .map(
-                                copy ->
-                                        new OwnerCopy(
-                                                view.nameOf(copy.node()),
-                                                copy.bytes(),
-                                                copy.points(),
-                                                copy.root().map(ShardRoot::hex).orElse(""),
-                                                copy.state()))
+                        .map(copy ->
+                                new OwnerCopy(
+                                        view.nameOf(copy.node()),
+                                        copy.bytes(),
+                                        copy.points(),
+                                        copy.root().map(ShardRoot::hex).orElse(""),
+                                        copy.state()))
                         .toList(),
                 copies.certificate().map(some -> certified(some, copies)).orElse(null));
     }

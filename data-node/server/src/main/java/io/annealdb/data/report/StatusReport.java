@@ -107,11 +107,8 @@ public record StatusReport(
         List<String> peers =
                 view.meta()
                         .map(status -> List.copyOf(status.getPeersList()))
-                        .orElseGet(
-                                () ->
-                                        view.image().metaNodes().stream()
-                                                .map(MetaNodeInfo::name)
-                                                .toList());
+                        .orElseGet(() ->
+                                view.image().metaNodes().stream().map(MetaNodeInfo::name).toList());
         String doubt = view.meta().map(StatusReply::getDoubt).orElse("");
         return new Meta(leader.isEmpty() ? null : leader, peers, doubt.isEmpty() ? null : doubt);
     }

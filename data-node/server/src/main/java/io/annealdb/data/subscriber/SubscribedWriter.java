@@ -63,13 +63,12 @@ public final class SubscribedWriter implements PointsWriter, Closeable {
         Supplier<SSLContext> trust = trust(settings);
         // Made for the first subscription: a client has a thread, and reads the JDK's certificates.
         Supplier<HttpClient> client =
-                Suppliers.memoize(
-                        () ->
-                                HttpClient.newBuilder()
-                                        .version(HttpClient.Version.HTTP_1_1)
-                                        .connectTimeout(settings.httpTimeout())
-                                        .sslContext(trust.get())
-                                        .build());
+                Suppliers.memoize(() ->
+                        HttpClient.newBuilder()
+                                .version(HttpClient.Version.HTTP_1_1)
+                                .connectTimeout(settings.httpTimeout())
+                                .sslContext(trust.get())
+                                .build());
         this.destinations = new Destinations(client, settings.httpTimeout());
     }
 
@@ -97,11 +96,9 @@ public final class SubscribedWriter implements PointsWriter, Closeable {
             String database, String retentionPolicy, Rows rows, Consistency level) {
         String policy = named(database, retentionPolicy);
         return points.tryWrite(database, policy, rows, level)
-                .map(
-                        write ->
-                                write.thenApply(
-                                        outcome ->
-                                                forwardIfWritten(outcome, database, policy, rows)));
+                .map(write ->
+                        write.thenApply(
+                                outcome -> forwardIfWritten(outcome, database, policy, rows)));
     }
 
     private WriteOutcome forwardIfWritten(
@@ -154,14 +151,13 @@ public final class SubscribedWriter implements PointsWriter, Closeable {
     public void follow(ClusterImage image) {
         forwardings
                 .entrySet()
-                .removeIf(
-                        entry -> {
-                            boolean gone = !image.subscriptions().contains(entry.getKey());
-                            if (gone) {
-                                entry.getValue().close();
-                            }
-                            return gone;
-                        });
+                .removeIf(entry -> {
+                    boolean gone = !image.subscriptions().contains(entry.getKey());
+                    if (gone) {
+                        entry.getValue().close();
+                    }
+                    return gone;
+                });
     }
 
     @Override

@@ -139,13 +139,12 @@ public final class ClusterDeleteWriter implements DeleteWriter {
 
     private static List<DeleteTarget> owners(ShardInfo shard) {
         return shard.owners().stream()
-                .map(
-                        owner ->
-                                new DeleteTarget(
-                                        owner.node(),
-                                        Optional.of(shard.id()),
-                                        shard.ownerEpoch(),
-                                        owner.state() != OwnerState.FILLING))
+                .map(owner ->
+                        new DeleteTarget(
+                                owner.node(),
+                                Optional.of(shard.id()),
+                                shard.ownerEpoch(),
+                                owner.state() != OwnerState.FILLING))
                 .toList();
     }
 }

@@ -131,11 +131,10 @@ public final class ClusterPointsWriter implements PointsWriter {
         } catch (Exception | Error e) {
             outcome = done(new WriteOutcome.Unavailable("write failed: " + e));
         }
-        return outcome.whenComplete(
-                (result, failure) -> {
-                    latency.stop();
-                    count(result);
-                });
+        return outcome.whenComplete((result, failure) -> {
+            latency.stop();
+            count(result);
+        });
     }
 
     private void count(WriteOutcome outcome) {

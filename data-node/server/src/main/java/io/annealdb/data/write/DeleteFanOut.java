@@ -110,16 +110,14 @@ final class DeleteFanOut {
         } catch (RuntimeException | Error e) {
             outcome = CompletableFuture.failedFuture(e);
         }
-        outcome.whenComplete(
-                (decided, failure) ->
-                        CompletableFuture.allOf(spreading.toArray(CompletableFuture[]::new))
-                                .whenComplete((none, trouble) -> stamps.allOver()));
-        return outcome.exceptionally(
-                fault ->
-                        new DeleteOutcome.Failed(
-                                "delete failed: "
-                                        + PeerException.wordsOf(fault)
-                                        + "; it may still happen. Repeat it."));
+        outcome.whenComplete((decided, failure) ->
+                CompletableFuture.allOf(spreading.toArray(CompletableFuture[]::new))
+                        .whenComplete((none, trouble) -> stamps.allOver()));
+        return outcome.exceptionally(fault ->
+                new DeleteOutcome.Failed(
+                        "delete failed: "
+                                + PeerException.wordsOf(fault)
+                                + "; it may still happen. Repeat it."));
     }
 
     private CompletableFuture<DeleteOutcome> attempt(
@@ -145,36 +143,28 @@ final class DeleteFanOut {
                 new TreeMap<>(
                         Comparator.comparing(means.link()::isSelf)
                                 .thenComparing(Comparator.naturalOrder()));
-        some.forEach(
-                target ->
-                        byNode.computeIfAbsent(target.node(), node -> new ArrayList<>())
-                                .add(target));
+        some.forEach(target ->
+                byNode.computeIfAbsent(target.node(), node -> new ArrayList<>()).add(target));
         List<CompletableFuture<Answer>> answers = new ArrayList<>();
-        byNode.forEach(
-                (node, there) -> {
-                    Iterator<CompletableFuture<ReplicaReply>> replies =
-                            means.link()
-                                    .send(
-                                            node,
-                                            Each.map(
-                                                    there,
-                                                    target -> message(target, delete, fresh)))
-                                    .iterator();
-                    there.forEach(target -> answers.add(answer(target, delete, replies.next())));
-                });
+        byNode.forEach((node, there) -> {
+            Iterator<CompletableFuture<ReplicaReply>> replies =
+                    means.link()
+                            .send(node, Each.map(there, target -> message(target, delete, fresh)))
+                            .iterator();
+            there.forEach(target -> answers.add(answer(target, delete, replies.next())));
+        });
         return CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))
                 .thenApply(none -> Each.map(answers, CompletableFuture::join));
     }
 
     private static CompletableFuture<Answer> answer(
             DeleteTarget target, Delete delete, CompletableFuture<ReplicaReply> reply) {
-        return reply.handle(
-                (given, failure) ->
-                        new Answer(
-                                target,
-                                delete,
-                                given,
-                                failure == null ? "" : PeerException.wordsOf(failure)));
+        return reply.handle((given, failure) ->
+                new Answer(
+                        target,
+                        delete,
+                        given,
+                        failure == null ? "" : PeerException.wordsOf(failure)));
     }
 
     private ShardDelete message(DeleteTarget target, Delete delete, boolean fresh) {
@@ -320,8 +310,7 @@ final class DeleteFanOut {
      * rest: a node that keeps one for shards to come begins with it any shard that it meets late.
      */
     private void spread() {
-        toSpread.forEach(
-                (delete, rest) ->
-                        spreading.add(send(rest, delete, false).thenAccept(this::keepMissed)));
+        toSpread.forEach((delete, rest) ->
+                spreading.add(send(rest, delete, false).thenAccept(this::keepMissed)));
     }
 }

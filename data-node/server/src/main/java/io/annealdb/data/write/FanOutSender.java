@@ -135,17 +135,15 @@ final class FanOutSender {
         long clock = stamp.hlc();
         int number = attempt;
         boolean needsTheAway = level != Consistency.ANY && !owners.suffice(means.link()::live);
-        events.then(
-                () -> {
-                    for (OwnerProgress owner : receivers) {
-                        if (events.locked(() -> setOut(number, owner))) {
-                            boolean checked =
-                                    first != retry
-                                            && events.locked(() -> owner.takesAsRetry(clock));
-                            send(owner, checked ? retry : first, number, needsTheAway);
-                        }
-                    }
-                });
+        events.then(() -> {
+            for (OwnerProgress owner : receivers) {
+                if (events.locked(() -> setOut(number, owner))) {
+                    boolean checked =
+                            first != retry && events.locked(() -> owner.takesAsRetry(clock));
+                    send(owner, checked ? retry : first, number, needsTheAway);
+                }
+            }
+        });
     }
 
     private boolean setOut(int number, OwnerProgress owner) {
@@ -177,13 +175,11 @@ final class FanOutSender {
         } else {
             reply = link.send(owner.node, sent);
         }
-        reply.whenComplete(
-                (answer, failure) ->
-                        events.decide(
-                                () -> {
-                                    noteCheck(owner, sent, answer);
-                                    answered(number, owner, answer, failure);
-                                }));
+        reply.whenComplete((answer, failure) ->
+                events.decide(() -> {
+                    noteCheck(owner, sent, answer);
+                    answered(number, owner, answer, failure);
+                }));
     }
 
     /** This much of an answer holds also once its attempt is superseded. */
@@ -253,11 +249,10 @@ final class FanOutSender {
     private void beginAbove(long clock) {
         means.stamper().pass(clock); // before a stamp is under way: it may take as long as the disk
         Stamp next = stamps.begin();
-        events.decide(
-                () -> {
-                    proceed.run(); // the write may end here
-                    begin(next);
-                });
+        events.decide(() -> {
+            proceed.run(); // the write may end here
+            begin(next);
+        });
     }
 
     /** Sends to owners what they refused and another took. */
@@ -275,17 +270,11 @@ final class FanOutSender {
         owner.mending(wanted);
         ShardWrite some = part(wanted);
         int number = attempt;
-        events.then(
-                () ->
-                        means.link()
-                                .send(owner.node, some)
-                                .whenComplete(
-                                        (reply, failure) ->
-                                                events.decide(
-                                                        () ->
-                                                                mended(
-                                                                        number, owner, reply,
-                                                                        failure))));
+        events.then(() ->
+                means.link()
+                        .send(owner.node, some)
+                        .whenComplete((reply, failure) ->
+                                events.decide(() -> mended(number, owner, reply, failure))));
     }
 
     private void mended(int number, OwnerProgress owner, ReplicaReply reply, Throwable failure) {

@@ -194,11 +194,10 @@ final class GroupCommit {
                             leave(lane, batch.size()).ifPresent(means.scheduler()::execute);
                             batch.complete(ended);
                         })
-                .exceptionally(
-                        fault -> {
-                            batch.complete(failed(fault));
-                            return null;
-                        });
+                .exceptionally(fault -> {
+                    batch.complete(failed(fault));
+                    return null;
+                });
         try {
             refusal.get().ifPresent(why -> result.complete(new Result.Failed(why)));
             if (!result.isDone()) {

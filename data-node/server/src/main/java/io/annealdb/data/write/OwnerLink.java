@@ -124,11 +124,10 @@ public final class OwnerLink {
         return live(owner)
                 ? send(owner, write)
                 : look.apply(owner)
-                        .thenCompose(
-                                looked ->
-                                        wanted.getAsBoolean()
-                                                ? send(owner, write)
-                                                : failed(owner, Kind.NOT_SENT, "is away"));
+                        .thenCompose(looked ->
+                                wanted.getAsBoolean()
+                                        ? send(owner, write)
+                                        : failed(owner, Kind.NOT_SENT, "is away"));
     }
 
     /**
@@ -189,16 +188,14 @@ public final class OwnerLink {
         } catch (RuntimeException | Error e) { // it cannot be made into a message, for instance
             called = failed(owner, Kind.FAILED, e.toString());
         }
-        return called.whenComplete(
-                (reply, failure) -> {
-                    pending.end(owner, heapBytes);
-                    if (failure == null) {
-                        health.answered(owner);
-                    } else if (PeerException.causeOf(failure)
-                            instanceof PeerException peerFailure) {
-                        health.failed(peerFailure);
-                    }
-                });
+        return called.whenComplete((reply, failure) -> {
+            pending.end(owner, heapBytes);
+            if (failure == null) {
+                health.answered(owner);
+            } else if (PeerException.causeOf(failure) instanceof PeerException peerFailure) {
+                health.failed(peerFailure);
+            }
+        });
     }
 
     private static CompletableFuture<ReplicaReply> failed(NodeId node, Kind kind, String why) {

@@ -125,13 +125,12 @@ final class ShardFanOut {
     }
 
     CompletableFuture<Result> start(Stamp first, Caller waiting) {
-        events.decide(
-                () -> {
-                    caller = waiting;
-                    stamps.also(first);
-                    timer = Optional.of(events.later(means.timeout(), this::timedOut));
-                    sender.begin(first);
-                });
+        events.decide(() -> {
+            caller = waiting;
+            stamps.also(first);
+            timer = Optional.of(events.later(means.timeout(), this::timedOut));
+            sender.begin(first);
+        });
         return result;
     }
 
@@ -238,11 +237,10 @@ final class ShardFanOut {
         if (outdated || owners.settled() && means.cluster().ownersAfter(known).isPresent()) {
             looking = true;
             lookedAfter = known.ownerEpoch();
-            events.thenBeside(
-                    () -> {
-                        Optional<ShardInfo> newer = means.cluster().askForOwnersAfter(known);
-                        events.decide(() -> goOnWith(newer));
-                    });
+            events.thenBeside(() -> {
+                Optional<ShardInfo> newer = means.cluster().askForOwnersAfter(known);
+                events.decide(() -> goOnWith(newer));
+            });
         }
     }
 
@@ -294,13 +292,12 @@ final class ShardFanOut {
             answer(missed, true, reached);
             return;
         }
-        events.thenOnDisk(
-                () -> {
-                    Noted hints = misses.keep(missed, hintsAcknowledge);
-                    boolean allNoted = misses.owe(owed).all() && hints.all();
-                    boolean enough = reached || hintsSuffice && hints.hinted();
-                    events.decide(() -> answer(missed, allNoted, enough));
-                });
+        events.thenOnDisk(() -> {
+            Noted hints = misses.keep(missed, hintsAcknowledge);
+            boolean allNoted = misses.owe(owed).all() && hints.all();
+            boolean enough = reached || hintsSuffice && hints.hinted();
+            events.decide(() -> answer(missed, allNoted, enough));
+        });
     }
 
     /**
@@ -329,21 +326,19 @@ final class ShardFanOut {
                         : new Result.Failed(
                                 owners.shortfall()
                                         + (allNoted ? "" : "; what they miss could not be noted"));
-        events.then(
-                () -> {
-                    result.complete(answer);
-                    events.decide(() -> phase = Phase.ANSWERED);
-                });
+        events.then(() -> {
+            result.complete(answer);
+            events.decide(() -> phase = Phase.ANSWERED);
+        });
     }
 
     private void keepLate() {
         List<Miss> missed = takeMisses();
         if (!missed.isEmpty()) {
-            events.thenOnDisk(
-                    () -> {
-                        misses.keep(missed, false);
-                        events.decide(() -> missed.forEach(miss -> miss.owner().kept()));
-                    });
+            events.thenOnDisk(() -> {
+                misses.keep(missed, false);
+                events.decide(() -> missed.forEach(miss -> miss.owner().kept()));
+            });
         }
     }
 

@@ -128,15 +128,13 @@ public final class UnassignedPoints implements UnassignedResolver {
                             .thenApply(where -> where.at(owner)));
         }
         return CompletableFuture.allOf(owners.toArray(CompletableFuture[]::new))
-                .thenApply(
-                        none -> {
-                            Set<Whereabouts> all =
-                                    owners.stream()
-                                            .map(CompletableFuture::join)
-                                            .collect(Collectors.toSet());
-                            return all.contains(Whereabouts.HELD)
-                                    && !all.contains(Whereabouts.NOWHERE);
-                        });
+                .thenApply(none -> {
+                    Set<Whereabouts> all =
+                            owners.stream()
+                                    .map(CompletableFuture::join)
+                                    .collect(Collectors.toSet());
+                    return all.contains(Whereabouts.HELD) && !all.contains(Whereabouts.NOWHERE);
+                });
     }
 
     /** An owner that must not store them any more, since it has settled, has them set aside. */

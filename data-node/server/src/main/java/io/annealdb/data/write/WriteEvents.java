@@ -40,21 +40,20 @@ final class WriteEvents {
     }
 
     void decide(Runnable decision) {
-        guarded(
-                () -> {
-                    List<Runnable> following;
-                    boolean last;
-                    synchronized (this) {
-                        decision.run();
-                        following = List.copyOf(effects);
-                        effects.clear();
-                        last = ended.getAsBoolean();
-                    }
-                    following.forEach(Runnable::run);
-                    if (last) {
-                        stamps.allOver();
-                    }
-                });
+        guarded(() -> {
+            List<Runnable> following;
+            boolean last;
+            synchronized (this) {
+                decision.run();
+                following = List.copyOf(effects);
+                effects.clear();
+                last = ended.getAsBoolean();
+            }
+            following.forEach(Runnable::run);
+            if (last) {
+                stamps.allOver();
+            }
+        });
     }
 
     /** For an effect that has to know how things stand by now. */

@@ -94,13 +94,12 @@ class GossipBench {
                             begin,
                             () ->
                                     nodes.values().stream()
-                                            .allMatch(
-                                                    node ->
-                                                            node.mill
-                                                                            .about(Subject.IMAGE)
-                                                                            .map(Rumour::version)
-                                                                            .orElse(0L)
-                                                                    == rumour.version())));
+                                            .allMatch(node ->
+                                                    node.mill
+                                                                    .about(Subject.IMAGE)
+                                                                    .map(Rumour::version)
+                                                                    .orElse(0L)
+                                                            == rumour.version())));
         }
         Node leaver = nodes.remove(new NodeId(count));
         begin = System.nanoTime();
@@ -121,14 +120,13 @@ class GossipBench {
     private static void round(Node node, Map<NodeId, Node> nodes) {
         node.mill
                 .round(node.swim.live().stream().sorted().toList())
-                .ifPresent(
-                        round -> {
-                            Node partner = nodes.get(round.partner());
-                            if (partner != null) {
-                                Whisper answer = partner.mill.heard(round.whisper());
-                                node.mill.answered(answer).ifPresent(partner.mill::heard);
-                            }
-                        });
+                .ifPresent(round -> {
+                    Node partner = nodes.get(round.partner());
+                    if (partner != null) {
+                        Whisper answer = partner.mill.heard(round.whisper());
+                        node.mill.answered(answer).ifPresent(partner.mill::heard);
+                    }
+                });
     }
 
     private static String seconds(long begin, BooleanSupplier done) throws InterruptedException {

@@ -69,11 +69,8 @@ class RumourMillTest {
 
         boolean allKnow(long version) {
             return mills.stream()
-                    .allMatch(
-                            mill ->
-                                    mill.about(LOAD)
-                                            .filter(r -> r.version() == version)
-                                            .isPresent());
+                    .allMatch(mill ->
+                            mill.about(LOAD).filter(r -> r.version() == version).isPresent());
         }
 
         int roundsUntilAllKnow(long version) {
@@ -163,13 +160,9 @@ class RumourMillTest {
         }
         assertThat(
                         IntStream.rangeClosed(1, 5)
-                                .allMatch(
-                                        node ->
-                                                partner.about(
-                                                                Subject.of(
-                                                                        Kind.ROOTS,
-                                                                        new NodeId(node)))
-                                                        .isPresent()))
+                                .allMatch(node ->
+                                        partner.about(Subject.of(Kind.ROOTS, new NodeId(node)))
+                                                .isPresent()))
                 .isTrue();
     }
 

@@ -124,10 +124,9 @@ class SwimMembershipTest {
             out.writeInt(0);
             out.writeObject(new File("x"));
         }
-        assertThatThrownBy(
-                        () ->
-                                new SwimMessageCodec()
-                                        .deserialize(new ByteArrayInputStream(bytes.toByteArray())))
+        assertThatThrownBy(() ->
+                        new SwimMessageCodec()
+                                .deserialize(new ByteArrayInputStream(bytes.toByteArray())))
                 .isInstanceOf(IOException.class);
     }
 

@@ -86,10 +86,8 @@ class ConsoleTest {
                         .toList();
         assertThat(modules)
                 .contains("node.js")
-                .allSatisfy(
-                        module ->
-                                assertThat(api.get("/console/" + module).statusCode())
-                                        .isEqualTo(200));
+                .allSatisfy(module ->
+                        assertThat(api.get("/console/" + module).statusCode()).isEqualTo(200));
     }
 
     @ParameterizedTest

@@ -12,18 +12,16 @@ class EventLoopTest {
     void aReplyDoesNotWaitForAllReads() {
         EventLoop loop = new EventLoop();
         List<String> done = new CopyOnWriteArrayList<>();
-        loop.execute(
-                () -> {
-                    for (int i = 0; i < 1_000; i++) {
-                        loop.executeRead(
-                                () -> {
-                                    if (done.isEmpty()) {
-                                        loop.execute(() -> done.add("reply"));
-                                    }
-                                    done.add("read");
-                                });
+        loop.execute(() -> {
+            for (int i = 0; i < 1_000; i++) {
+                loop.executeRead(() -> {
+                    if (done.isEmpty()) {
+                        loop.execute(() -> done.add("reply"));
                     }
+                    done.add("read");
                 });
+            }
+        });
         await().until(() -> done.size() == 1_001);
         loop.stop();
 

@@ -157,10 +157,9 @@ class EventLoopsTest {
         for (Client client : clients) {
             assertThat(client.reply()).contains(" 204 ");
         }
-        await().until(
-                        () ->
-                                ask(write("db=db", LINE)).contains(" 204 ")
-                                        && api.nonBlocking.size() > EventLoops.REQUESTS_MAX);
+        await().until(() ->
+                ask(write("db=db", LINE)).contains(" 204 ")
+                        && api.nonBlocking.size() > EventLoops.REQUESTS_MAX);
     }
 
     @Test
@@ -173,10 +172,9 @@ class EventLoopsTest {
         gone.socket.shutdownOutput();
 
         assertThat(gone.in.lines()).noneMatch(line -> line.contains(" 204 "));
-        await().until(
-                        () ->
-                                api.metrics.counter("http.write.requests").getCount()
-                                        == EventLoops.BUSY_WRITES + 2);
+        await().until(() ->
+                api.metrics.counter("http.write.requests").getCount()
+                        == EventLoops.BUSY_WRITES + 2);
         assertThat(ask(write("db=db", LINE))).contains(" 204 ");
         assertThat(late.send("234").reply()).contains(" 204 ");
         assertThat(api.written).extracting(each -> each.rows().time(0)).containsExactly(1234L);

@@ -228,24 +228,23 @@ class EveryReplyTest {
 
     @Test
     void aTakenPortIsOneClearLine() {
-        assertThatThrownBy(
-                        () ->
-                                HttpServer.start(
-                                        HttpConfig.defaults(
-                                                new InetSocketAddress("127.0.0.1", api.port()),
-                                                1000,
-                                                HttpLimits.NONE,
-                                                Optional.empty()),
-                                        api,
-                                        api,
-                                        api,
-                                        api.accounts,
-                                        new MetricRegistry(),
-                                        List::of,
-                                        Optional::empty,
-                                        new Console(api, api),
-                                        InstantSource.system(),
-                                        1))
+        assertThatThrownBy(() ->
+                        HttpServer.start(
+                                HttpConfig.defaults(
+                                        new InetSocketAddress("127.0.0.1", api.port()),
+                                        1000,
+                                        HttpLimits.NONE,
+                                        Optional.empty()),
+                                api,
+                                api,
+                                api,
+                                api.accounts,
+                                new MetricRegistry(),
+                                List::of,
+                                Optional::empty,
+                                new Console(api, api),
+                                InstantSource.system(),
+                                1))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining(
                         "cannot serve HTTP on 127.0.0.1:" + api.port() + ": Address already in use")

@@ -13,14 +13,13 @@ class HandshakeQueueTest {
         List<String> run = new ArrayList<>();
         Runnable closed = () -> run.add("closed");
 
-        queue.submit(
-                () -> {
-                    queue.submit(() -> run.add("old"));
-                    queue.submit(closed);
-                    queue.submit(() -> run.add("new"));
-                    queue.cancel(closed);
-                    run.add("first");
-                });
+        queue.submit(() -> {
+            queue.submit(() -> run.add("old"));
+            queue.submit(closed);
+            queue.submit(() -> run.add("new"));
+            queue.cancel(closed);
+            run.add("first");
+        });
         queue.submit(() -> run.add("later"));
 
         assertThat(run).containsExactly("first", "new", "old", "later");

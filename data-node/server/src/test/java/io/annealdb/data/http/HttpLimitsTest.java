@@ -89,11 +89,9 @@ class HttpLimitsTest {
                     .isEqualTo('H');
             for (int agent = 0; agent < 120; agent++) {
                 Socket waiting = agents.register(new Socket());
-                assertThatCode(
-                                () ->
-                                        waiting.connect(
-                                                new InetSocketAddress("127.0.0.1", api.port()),
-                                                5_000))
+                assertThatCode(() ->
+                                waiting.connect(
+                                        new InetSocketAddress("127.0.0.1", api.port()), 5_000))
                         .as("agent %d", agent)
                         .doesNotThrowAnyException();
             }

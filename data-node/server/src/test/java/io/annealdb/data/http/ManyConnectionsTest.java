@@ -143,11 +143,10 @@ class ManyConnectionsTest {
 
         Awaitility.await()
                 .atMost(Duration.ofMinutes(1))
-                .until(
-                        () -> {
-                            api.checkBlockedQueries();
-                            return hasEnded(first);
-                        });
+                .until(() -> {
+                    api.checkBlockedQueries();
+                    return hasEnded(first);
+                });
 
         assertThat(api.written).as("parts of bodies").isEmpty();
         assertThat(ping(idle, "")).contains("HTTP/1.1 204 No Content");
@@ -176,13 +175,8 @@ class ManyConnectionsTest {
     private void awaitActive(int requests) {
         Awaitility.await()
                 .atMost(Duration.ofMinutes(1))
-                .until(
-                        () ->
-                                (Integer)
-                                                api.metrics
-                                                        .getGauges()
-                                                        .get("http.requests.active")
-                                                        .getValue()
-                                        >= requests);
+                .until(() ->
+                        (Integer) api.metrics.getGauges().get("http.requests.active").getValue()
+                                >= requests);
     }
 }

@@ -513,11 +513,10 @@ class QueryEndpointTest {
             socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
             assertThat(socket.getInputStream().read()).isEqualTo('H');
             api.killed = true;
-            await().until(
-                            () -> {
-                                api.checkBlockedQueries();
-                                return api.open == 0;
-                            });
+            await().until(() -> {
+                api.checkBlockedQueries();
+                return api.open == 0;
+            });
             assertThatThrownBy(() -> socket.getInputStream().readAllBytes())
                     .isInstanceOf(SocketException.class);
         }

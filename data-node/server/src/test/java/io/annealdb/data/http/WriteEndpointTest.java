@@ -313,12 +313,9 @@ class WriteEndpointTest {
                 api.send(
                         api.request("/write?db=db")
                                 .POST(
-                                        HttpRequest.BodyPublishers.ofInputStream(
-                                                () ->
-                                                        new ByteArrayInputStream(
-                                                                full.getBytes(
-                                                                        StandardCharsets
-                                                                                .UTF_8))))));
+                                        HttpRequest.BodyPublishers.ofInputStream(() ->
+                                                new ByteArrayInputStream(
+                                                        full.getBytes(StandardCharsets.UTF_8))))));
     }
 
     @Test

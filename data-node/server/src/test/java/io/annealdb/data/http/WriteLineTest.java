@@ -19,28 +19,26 @@ class WriteLineTest {
     /** One write at once, which takes until all go on. */
     private Endpoint line(int waitingMax, Duration wait) {
         return new WriteLine(new HttpLimits(0, 0, 1, waitingMax, wait))
-                .before(
-                        exchange -> {
-                            try {
-                                goesOn.await();
-                            } catch (InterruptedException e) {
-                                throw new IOException(e);
-                            }
-                            served.incrementAndGet();
-                        });
+                .before(exchange -> {
+                    try {
+                        goesOn.await();
+                    } catch (InterruptedException e) {
+                        throw new IOException(e);
+                    }
+                    served.incrementAndGet();
+                });
     }
 
     /** A write that stands still, served or in the line. */
     private static Thread write(Endpoint line) {
         Thread thread =
-                new Thread(
-                        () -> {
-                            try {
-                                line.serve(null);
-                            } catch (IOException e) {
-                                throw new AssertionError(e);
-                            }
-                        });
+                new Thread(() -> {
+                    try {
+                        line.serve(null);
+                    } catch (IOException e) {
+                        throw new AssertionError(e);
+                    }
+                });
         thread.start();
         await().atMost(Duration.ofMinutes(1))
                 .until(() -> thread.getState() == Thread.State.WAITING);

@@ -32,14 +32,13 @@ class SharedQuestionTest {
 
     private Thread caller() {
         Thread thread =
-                new Thread(
-                        () -> {
-                            try {
-                                question.ask();
-                            } catch (MetaUnavailableException e) {
-                                failed.incrementAndGet();
-                            }
-                        });
+                new Thread(() -> {
+                    try {
+                        question.ask();
+                    } catch (MetaUnavailableException e) {
+                        failed.incrementAndGet();
+                    }
+                });
         thread.start();
         return thread;
     }
@@ -53,12 +52,9 @@ class SharedQuestionTest {
             others.add(caller());
         }
         await().atMost(Duration.ofMinutes(1))
-                .until(
-                        () ->
-                                others.stream()
-                                        .allMatch(
-                                                thread ->
-                                                        thread.getState() == Thread.State.WAITING));
+                .until(() ->
+                        others.stream()
+                                .allMatch(thread -> thread.getState() == Thread.State.WAITING));
         firstIsAnswered.countDown();
         first.join();
         for (Thread other : others) {

@@ -60,12 +60,11 @@ final class AnswerComparison {
     private boolean sameFields(JsonNode one, JsonNode other) {
         return one.size() == other.size()
                 && one.properties().stream()
-                        .allMatch(
-                                field ->
-                                        sameField(
-                                                field.getKey(),
-                                                field.getValue(),
-                                                other.path(field.getKey())));
+                        .allMatch(field ->
+                                sameField(
+                                        field.getKey(),
+                                        field.getValue(),
+                                        other.path(field.getKey())));
     }
 
     private boolean sameField(String name, JsonNode one, JsonNode other) {

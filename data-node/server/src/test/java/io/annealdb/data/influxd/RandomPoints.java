@@ -117,12 +117,11 @@ final class RandomPoints {
 
     private String fields(Map<String, Type> types, boolean sparse) {
         List<String> fields = new ArrayList<>();
-        types.forEach(
-                (name, type) -> {
-                    if (!sparse || random.nextInt(4) > 0) {
-                        fields.add(escaped(name) + "=" + value(type));
-                    }
-                });
+        types.forEach((name, type) -> {
+            if (!sparse || random.nextInt(4) > 0) {
+                fields.add(escaped(name) + "=" + value(type));
+            }
+        });
         return String.join(",", fields);
     }
 

@@ -19,10 +19,8 @@ final class RandomRates {
     /** With times in seconds. */
     String lines() {
         return IntStream.range(-200, 400)
-                .mapToObj(
-                        row ->
-                                "m,h=h%d v=%d %d"
-                                        .formatted(row & 1, random.nextInt(100), T0 + 10 * row))
+                .mapToObj(row ->
+                        "m,h=h%d v=%d %d".formatted(row & 1, random.nextInt(100), T0 + 10 * row))
                 .collect(Collectors.joining("\n"));
     }
 

@@ -63,17 +63,15 @@ class BoundedIntakeTest {
         BoundedIntake intake = intake(2 * (WRITE.heapBytes() + BoundedIntake.CALL_BYTES));
         for (int round = 0; round < 2; round++) {
             meanwhile.add(() -> intake.write(WRITE));
-            meanwhile.add(
-                    () -> {
-                        assertThatThrownBy(() -> intake.write(WRITE))
-                                .isInstanceOf(RefusedException.class)
-                                .hasMessageContaining("wait for its disk");
-                        assertThatThrownBy(() -> intake.delete(null))
-                                .isInstanceOf(RefusedException.class);
-                        assertThat(intake.write(List.of(WRITE, WRITE)))
-                                .hasSize(2)
-                                .allMatch(reply -> reply.isCompletedExceptionally());
-                    });
+            meanwhile.add(() -> {
+                assertThatThrownBy(() -> intake.write(WRITE))
+                        .isInstanceOf(RefusedException.class)
+                        .hasMessageContaining("wait for its disk");
+                assertThatThrownBy(() -> intake.delete(null)).isInstanceOf(RefusedException.class);
+                assertThat(intake.write(List.of(WRITE, WRITE)))
+                        .hasSize(2)
+                        .allMatch(reply -> reply.isCompletedExceptionally());
+            });
             assertThat(intake.write(WRITE)).isEqualTo(ReplicaReply.Stored.ALL);
             assertThat(meanwhile).isEmpty();
         }
@@ -82,10 +80,9 @@ class BoundedIntakeTest {
     @Test
     void oneWriteIsTakenHoweverLargeAndOneThatFailsLeavesItsRoom() {
         BoundedIntake intake = intake(1);
-        meanwhile.add(
-                () -> {
-                    throw new RefusedException("no such shard");
-                });
+        meanwhile.add(() -> {
+            throw new RefusedException("no such shard");
+        });
         assertThatThrownBy(() -> intake.write(WRITE)).hasMessage("no such shard");
         assertThat(intake.write(WRITE)).isEqualTo(ReplicaReply.Stored.ALL);
     }

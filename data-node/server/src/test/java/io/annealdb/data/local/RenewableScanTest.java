@@ -201,12 +201,11 @@ class RenewableScanTest {
                         List.of(new FieldRange("v", -2, -1)));
         AtomicInteger checks = new AtomicInteger();
         try (ColumnStream rows = reads.scan(SHARD, nothing, false)) {
-            rows.setCheckpoint(
-                    () -> {
-                        if (checks.incrementAndGet() > 2) {
-                            throw new CancellationException();
-                        }
-                    });
+            rows.setCheckpoint(() -> {
+                if (checks.incrementAndGet() > 2) {
+                    throw new CancellationException();
+                }
+            });
             shard.flush();
             assertThat(reads.releaseOutdatedScans()).isOne();
             assertThatThrownBy(rows::hasNext).isInstanceOf(CancellationException.class);
@@ -236,13 +235,12 @@ class RenewableScanTest {
             rows.setCheckpoint(killed);
             assertThatThrownBy(rows::hasNext).isInstanceOf(CancellationException.class);
         }
-        assertThatThrownBy(
-                        () ->
-                                reads.ask(
-                                        SHARD,
-                                        new NameQuestion.Measurements(search),
-                                        false,
-                                        bytes -> killed.run()))
+        assertThatThrownBy(() ->
+                        reads.ask(
+                                SHARD,
+                                new NameQuestion.Measurements(search),
+                                false,
+                                bytes -> killed.run()))
                 .isInstanceOf(CancellationException.class);
         shard.flush();
         assertThat(shard.rest()).as("no view is left open").isTrue();

@@ -54,26 +54,23 @@ class ChangeReachesPeersTest {
             cluster.meta.muteWatches();
             // Each attempt is another change: on a busy machine a peer may miss the timeout.
             AtomicInteger attempt = new AtomicInteger();
-            await().untilAsserted(
-                            () -> {
-                                String name = "p" + attempt.incrementAndGet();
-                                cluster.query(
-                                        1,
-                                        "CREATE RETENTION POLICY %s ON db DURATION 1d REPLICATION 1"
-                                                .formatted(name));
-                                assertThat(cluster.query(2, "SHOW RETENTION POLICIES"))
-                                        .contains(name);
-                            });
-            await().untilAsserted(
-                            () -> {
-                                // Owners take turns, and one that is written to asks for the image.
-                                for (int owner = 0; owner < 2; owner++) {
-                                    long time = RealCluster.T0 + attempt.incrementAndGet() * WEEK;
-                                    cluster.write(1, Consistency.ALL, "cpu v=1 " + time);
-                                    assertThat(shards(cluster.parts(2).images().image()))
-                                            .hasSameElementsAs(shards(cluster.meta.image()));
-                                }
-                            });
+            await().untilAsserted(() -> {
+                String name = "p" + attempt.incrementAndGet();
+                cluster.query(
+                        1,
+                        "CREATE RETENTION POLICY %s ON db DURATION 1d REPLICATION 1"
+                                .formatted(name));
+                assertThat(cluster.query(2, "SHOW RETENTION POLICIES")).contains(name);
+            });
+            await().untilAsserted(() -> {
+                // Owners take turns, and one that is written to asks for the image.
+                for (int owner = 0; owner < 2; owner++) {
+                    long time = RealCluster.T0 + attempt.incrementAndGet() * WEEK;
+                    cluster.write(1, Consistency.ALL, "cpu v=1 " + time);
+                    assertThat(shards(cluster.parts(2).images().image()))
+                            .hasSameElementsAs(shards(cluster.meta.image()));
+                }
+            });
         }
     }
 }

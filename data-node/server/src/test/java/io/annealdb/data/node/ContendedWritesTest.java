@@ -26,10 +26,8 @@ class ContendedWritesTest {
     private static WriteOutcome write(RealCluster cluster, int writer) {
         String[] lines =
                 IntStream.range(0, POINTS)
-                        .mapToObj(
-                                route ->
-                                        "req,route=r%d v=%d %d"
-                                                .formatted(route, writer, RealCluster.T0))
+                        .mapToObj(route ->
+                                "req,route=r%d v=%d %d".formatted(route, writer, RealCluster.T0))
                         .toArray(String[]::new);
         return cluster.write(1 + writer % 3, Consistency.ALL, lines);
     }

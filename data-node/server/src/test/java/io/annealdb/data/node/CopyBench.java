@@ -100,14 +100,13 @@ class CopyBench {
 
     private static double copy(TwoOwners owners) throws Exception {
         double rate =
-                rate(
-                        () -> {
-                            HopReport report = owners.hop();
-                            if (!report.shardCopied()) {
-                                throw new AssertionError("nothing was copied: " + report);
-                            }
-                            return report.payloadBytes();
-                        });
+                rate(() -> {
+                    HopReport report = owners.hop();
+                    if (!report.shardCopied()) {
+                        throw new AssertionError("nothing was copied: " + report);
+                    }
+                    return report.payloadBytes();
+                });
         if (!owners.equal()) {
             throw new AssertionError("the copy differs");
         }

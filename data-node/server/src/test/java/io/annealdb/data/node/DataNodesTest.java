@@ -168,12 +168,8 @@ class DataNodesTest {
         removeShards(3);
         startAndConnect(3);
         assertThat(root(3, shard).health()).isEqualTo(ReplicaHealth.MISSING);
-        assertThatThrownBy(
-                        () ->
-                                cluster.parts(1)
-                                        .peers()
-                                        .peer(new NodeId(3))
-                                        .scan(shard, all(), false))
+        assertThatThrownBy(() ->
+                        cluster.parts(1).peers().peer(new NodeId(3)).scan(shard, all(), false))
                 .isInstanceOf(PeerException.class)
                 .hasMessageContaining("not whole");
 
@@ -242,10 +238,9 @@ class DataNodesTest {
         cluster.write(1, Consistency.ALL, "m v=1 " + T0);
         // Each node tells meta that it holds the shard, which makes another version.
         await().atMost(PATIENCE)
-                .until(
-                        () ->
-                                cluster.meta.image().dataNodes().stream()
-                                        .allMatch(node -> node.heldBelow() > 0));
+                .until(() ->
+                        cluster.meta.image().dataNodes().stream()
+                                .allMatch(node -> node.heldBelow() > 0));
         await().atMost(PATIENCE)
                 .ignoreExceptions()
                 .until(() -> versionOnDisk(1) == cluster.meta.image().version());

@@ -73,12 +73,11 @@ class DirectMailDebtsTest {
         assertThat(debts())
                 .as("debts")
                 .isNotEmpty()
-                .allSatisfy(
-                        debt -> {
-                            assertThat(debt.getShardId()).isEqualTo(1);
-                            assertThat(debt.getForNode()).isEqualTo(3);
-                            assertThat(debt.getWhy()).isEqualTo(why);
-                        });
+                .allSatisfy(debt -> {
+                    assertThat(debt.getShardId()).isEqualTo(1);
+                    assertThat(debt.getForNode()).isEqualTo(3);
+                    assertThat(debt.getWhy()).isEqualTo(why);
+                });
         cluster.crash(1);
         cluster.start(1);
         assertThat(debts()).as("on disk").isNotEmpty();

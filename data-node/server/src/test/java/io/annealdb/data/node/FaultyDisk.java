@@ -42,12 +42,11 @@ final class FaultyDisk {
     }
 
     private void awaitFolderOf(String path) {
-        lateFolders.forEach(
-                (folder, held) -> {
-                    if (path.startsWith(folder)) {
-                        held.join();
-                    }
-                });
+        lateFolders.forEach((folder, held) -> {
+            if (path.startsWith(folder)) {
+                held.join();
+            }
+        });
     }
 
     private <T> T faulty(Class<T> type, Object real) {

@@ -41,10 +41,8 @@ class FaultyDiskTest {
                 assertThat(cluster.query(node, COUNT)).endsWith(",2]]}]}]}\n");
             }
             await().atMost(PATIENCE)
-                    .until(
-                            () ->
-                                    !cluster.get(hanging, "/metrics")
-                                            .contains("disk_stalled_seconds 0"));
+                    .until(() ->
+                            !cluster.get(hanging, "/metrics").contains("disk_stalled_seconds 0"));
             assertThat(cluster.write(stranger, Consistency.ALL, "m v=3 " + (T0 + 2)).toString())
                     .contains("its disk has not answered");
 
@@ -67,10 +65,9 @@ class FaultyDiskTest {
 
             cluster.disk(1).recover();
             await().atMost(PATIENCE)
-                    .until(
-                            () ->
-                                    cluster.write(1, Consistency.ONE, "m v=3 " + (T0 + 2))
-                                            instanceof WriteOutcome.Written);
+                    .until(() ->
+                            cluster.write(1, Consistency.ONE, "m v=3 " + (T0 + 2))
+                                    instanceof WriteOutcome.Written);
             assertThat(cluster.get(1, "/health")).contains("\"pass\"");
         }
     }

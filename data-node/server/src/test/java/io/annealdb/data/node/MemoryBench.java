@@ -136,13 +136,12 @@ class MemoryBench {
         AtomicBoolean over = new AtomicBoolean();
         long[] peak = {0};
         Thread watch =
-                new Thread(
-                        () -> {
-                            while (!over.get()) {
-                                peak[0] = Math.max(peak[0], live());
-                                LockSupport.parkNanos(200_000_000);
-                            }
-                        });
+                new Thread(() -> {
+                    while (!over.get()) {
+                        peak[0] = Math.max(peak[0], live());
+                        LockSupport.parkNanos(200_000_000);
+                    }
+                });
         watch.start();
         HopReport report = owners.hop();
         over.set(true);

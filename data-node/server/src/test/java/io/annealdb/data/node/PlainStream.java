@@ -104,14 +104,12 @@ final class PlainStream implements Closeable {
                         TransportSecurity.plaintext(),
                         new Nobody(),
                         scheduler,
-                        List.of(
-                                () ->
-                                        ServerServiceDefinition.builder("bench.Plain")
-                                                .addMethod(
-                                                        METHOD,
-                                                        ServerCalls.asyncClientStreamingCall(
-                                                                this::receive))
-                                                .build()));
+                        List.of(() ->
+                                ServerServiceDefinition.builder("bench.Plain")
+                                        .addMethod(
+                                                METHOD,
+                                                ServerCalls.asyncClientStreamingCall(this::receive))
+                                        .build()));
     }
 
     private StreamObserver<byte[]> receive(StreamObserver<byte[]> out) {

@@ -70,10 +70,9 @@ class ReplayAtStartTest {
             ShardId shard = cluster.shards().get(0).shard().id();
             Peer restarted = cluster.parts(2).peers().peer(cluster.node(1).id());
             await().atMost(PATIENCE)
-                    .untilAsserted(
-                            () ->
-                                    assertThatThrownBy(() -> restarted.ask(shard, FIELDS, false))
-                                            .hasMessageContaining("hints may wait for it"));
+                    .untilAsserted(() ->
+                            assertThatThrownBy(() -> restarted.ask(shard, FIELDS, false))
+                                    .hasMessageContaining("hints may wait for it"));
         }
     }
 

@@ -38,10 +38,9 @@ class ReusedAddressTest {
             cluster.start(3);
 
             await().atMost(Duration.ofMinutes(1))
-                    .until(
-                            () ->
-                                    cluster.write(1, Consistency.QUORUM, "m v=2 " + (T0 + 1))
-                                            instanceof WriteOutcome.Written);
+                    .until(() ->
+                            cluster.write(1, Consistency.QUORUM, "m v=2 " + (T0 + 1))
+                                    instanceof WriteOutcome.Written);
 
             await().untilAsserted(() -> assertMisdirected(cluster));
             assertThat(cluster.write(1, Consistency.ALL, "m v=3 " + (T0 + 2)))

@@ -49,14 +49,8 @@ class SeriesCardinalityTest {
     private static void write(RealCluster cluster, int week, int first, int end) {
         String[] lines =
                 IntStream.range(first, end)
-                        .mapToObj(
-                                host ->
-                                        "m"
-                                                + host % 2
-                                                + ",h="
-                                                + host
-                                                + " v=1 "
-                                                + (T0 + week * WEEK))
+                        .mapToObj(host ->
+                                "m" + host % 2 + ",h=" + host + " v=1 " + (T0 + week * WEEK))
                         .toArray(String[]::new);
         assertThat(cluster.write(1, Consistency.ALL, lines))
                 .isEqualTo(new WriteOutcome.Written(List.of(), 0));

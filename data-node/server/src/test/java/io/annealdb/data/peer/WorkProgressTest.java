@@ -29,23 +29,21 @@ class WorkProgressTest {
 
     private void begin(Callable<?> work) throws InterruptedException {
         CountDownLatch begun = new CountDownLatch(1);
-        threads.submit(
-                () -> {
-                    progress.begin();
-                    begun.countDown();
-                    return work.call();
-                });
+        threads.submit(() -> {
+            progress.begin();
+            begun.countDown();
+            return work.call();
+        });
         begun.await();
     }
 
     private void awaitPollsInARow(boolean expected) {
         AtomicInteger inARow = new AtomicInteger();
         await().pollInterval(Duration.ofMillis(20))
-                .until(
-                        () -> {
-                            inARow.set(progress.poll() == expected ? inARow.get() + 1 : 0);
-                            return inARow.get() == 4;
-                        });
+                .until(() -> {
+                    inARow.set(progress.poll() == expected ? inARow.get() + 1 : 0);
+                    return inARow.get() == 4;
+                });
     }
 
     private Void computeUnderLock() throws InterruptedException {

@@ -96,24 +96,23 @@ final class FakeCopy implements ShardReads {
 
     private List<SeriesColumns> runs(ShardContent.Scan scan) {
         List<SeriesColumns> runs = new ArrayList<>();
-        points.forEach(
-                (key, values) -> {
-                    List<Long> times =
-                            new ArrayList<>(
-                                    values.keySet().stream()
-                                            .filter(t -> t >= scan.minTime() && t <= scan.maxTime())
-                                            .toList());
-                    if (!scan.ascending()) {
-                        Collections.reverse(times);
-                    }
-                    for (int from = 0; from < times.size(); from += runRows) {
-                        runs.add(
-                                run(
-                                        key,
-                                        times.subList(from, Math.min(times.size(), from + runRows)),
-                                        values));
-                    }
-                });
+        points.forEach((key, values) -> {
+            List<Long> times =
+                    new ArrayList<>(
+                            values.keySet().stream()
+                                    .filter(t -> t >= scan.minTime() && t <= scan.maxTime())
+                                    .toList());
+            if (!scan.ascending()) {
+                Collections.reverse(times);
+            }
+            for (int from = 0; from < times.size(); from += runRows) {
+                runs.add(
+                        run(
+                                key,
+                                times.subList(from, Math.min(times.size(), from + runRows)),
+                                values));
+            }
+        });
         runs.removeIf(run -> !scan.series().matches(run.series()));
         return runs;
     }

@@ -113,15 +113,14 @@ class QueryRegistryTest {
         QueryRegistry bounded =
                 new QueryRegistry(new NodeId(1), settings, now::get, new MetricRegistry());
         RunningQuery query = bounded.begin(() -> "SELECT 1", "db");
-        query.call(
-                () -> {
-                    bounded.endOverdue();
-                    assertThat(Context.current().isCancelled()).isFalse();
-                    now.set(Instant.EPOCH.plusSeconds(31));
-                    bounded.endOverdue();
-                    assertThat(Context.current().isCancelled()).isTrue();
-                    return null;
-                });
+        query.call(() -> {
+            bounded.endOverdue();
+            assertThat(Context.current().isCancelled()).isFalse();
+            now.set(Instant.EPOCH.plusSeconds(31));
+            bounded.endOverdue();
+            assertThat(Context.current().isCancelled()).isTrue();
+            return null;
+        });
         assertThat(query.isEnded()).as("nor does it wait for its client").isTrue();
         assertThatThrownBy(query::check).hasMessage("query-timeout limit exceeded");
     }

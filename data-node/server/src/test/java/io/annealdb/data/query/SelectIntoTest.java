@@ -179,12 +179,11 @@ class SelectIntoTest {
                 new Blocks(
                         untagged.series(),
                         IntStream.range(0, 2)
-                                .mapToObj(
-                                        row ->
-                                                new RowBlock(
-                                                        2,
-                                                        new StoredRun[] {tagged, untagged},
-                                                        new int[] {row, row}))
+                                .mapToObj(row ->
+                                        new RowBlock(
+                                                2,
+                                                new StoredRun[] {tagged, untagged},
+                                                new int[] {row, row}))
                                 .iterator());
         List<String> names = List.of("time", "s", "host", "f", "none", "i");
 

@@ -229,10 +229,8 @@ class StatementExecutorTest {
         owners.forEach(owner -> copy(owner).point("m", 5, 1).unreachable = true);
         assertThat(cluster.run("SELECT v FROM m"))
                 .hasSize(1)
-                .allMatch(
-                        row ->
-                                row.startsWith(
-                                        "this answer is incomplete. Shard " + cluster.onlyShard()));
+                .allMatch(row ->
+                        row.startsWith("this answer is incomplete. Shard " + cluster.onlyShard()));
         assertThat(cluster.run("SHOW MEASUREMENTS")).hasSize(1);
         assertRefused(
                 () ->
@@ -427,10 +425,8 @@ class StatementExecutorTest {
                                                 List.of(new SeriesPredicate.MeasurementIs("m"))),
                                         new SeriesPredicate.TagIs("h", "a"))));
         assertThat(cluster.deleted)
-                .allMatch(
-                        deleted ->
-                                deleted.minTime() == Long.MIN_VALUE
-                                        && deleted.maxTime() == Long.MAX_VALUE);
+                .allMatch(deleted ->
+                        deleted.minTime() == Long.MIN_VALUE && deleted.maxTime() == Long.MAX_VALUE);
         assertRefused(
                 () -> cluster.run("DROP SERIES FROM m WHERE time > 5"),
                 "DROP SERIES doesn't support time in WHERE clause");

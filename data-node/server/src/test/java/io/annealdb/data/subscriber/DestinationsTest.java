@@ -48,12 +48,11 @@ class DestinationsTest {
     void linesOfManyBuffersArriveWhole() throws Exception {
         List<String> bodies = new CopyOnWriteArrayList<>();
         String url =
-                serve(
-                        call -> {
-                            bodies.add(new String(call.getRequestBody().readAllBytes(), UTF_8));
-                            call.sendResponseHeaders(204, -1);
-                            call.close();
-                        });
+                serve(call -> {
+                    bodies.add(new String(call.getRequestBody().readAllBytes(), UTF_8));
+                    call.sendResponseHeaders(204, -1);
+                    call.close();
+                });
         // The first line ends exactly where a buffer of 16 KiB does.
         List<String> lines = IntStream.of(16_384, 1, 40_000, 7).mapToObj("x"::repeat).toList();
 
@@ -65,11 +64,10 @@ class DestinationsTest {
     @Test
     void aReplyWhoseBodyNeverComesTimesOut() throws Exception {
         String url =
-                serve(
-                        call -> {
-                            call.sendResponseHeaders(200, 10);
-                            call.getResponseBody().flush();
-                        });
+                serve(call -> {
+                    call.sendResponseHeaders(200, 10);
+                    call.getResponseBody().flush();
+                });
 
         assertThatIOException()
                 .isThrownBy(() -> of(url, Duration.ofMillis(500)).send(LINE))

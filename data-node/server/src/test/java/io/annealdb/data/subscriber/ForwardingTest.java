@@ -89,12 +89,10 @@ class ForwardingTest {
     void allGetEachWriteAlsoIfOneIsAway() {
         offerInTurn(to(true, named("a "), broken(), named("b ")), 1);
         await().atMost(Duration.ofMinutes(1))
-                .untilAsserted(
-                        () -> {
-                            assertThat(arrived)
-                                    .containsExactlyInAnyOrder("a m v=1.0 0", "b m v=1.0 0");
-                            assertThat(counters.failed().getCount()).isEqualTo(1);
-                        });
+                .untilAsserted(() -> {
+                    assertThat(arrived).containsExactlyInAnyOrder("a m v=1.0 0", "b m v=1.0 0");
+                    assertThat(counters.failed().getCount()).isEqualTo(1);
+                });
     }
 
     @Test

@@ -156,11 +156,10 @@ public final class DirectNetwork {
 
         @Override
         public void ringEnded(RingEnded ended) {
-            call(
-                    () -> {
-                        there().ringEnded(ended);
-                        return ended;
-                    });
+            call(() -> {
+                there().ringEnded(ended);
+                return ended;
+            });
         }
 
         @Override

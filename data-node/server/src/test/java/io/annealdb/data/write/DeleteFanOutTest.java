@@ -23,13 +23,9 @@ class DeleteFanOutTest {
     private CompletableFuture<DeleteOutcome> delete() {
         List<DeleteTarget> targets =
                 IntStream.of(1, 2, 3)
-                        .mapToObj(
-                                node ->
-                                        new DeleteTarget(
-                                                new NodeId(node),
-                                                Optional.of(new ShardId(7)),
-                                                1,
-                                                true))
+                        .mapToObj(node ->
+                                new DeleteTarget(
+                                        new NodeId(node), Optional.of(new ShardId(7)), 1, true))
                         .toList();
         return new DeleteFanOut(scene.means(), 1, targets, new SeriesPredicate.Every(), 0, 1000, 8)
                 .start(() -> late);

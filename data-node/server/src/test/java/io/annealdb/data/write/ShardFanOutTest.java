@@ -45,9 +45,8 @@ class ShardFanOutTest extends FanOutScene {
     void whatIsMissedIsKeptBeforeTheAcknowledgement() {
         scene.peers.storing(1, 2).away(3);
         write(Consistency.QUORUM)
-                .thenAccept(
-                        result ->
-                                assertThat(scene.kept).containsExactly(new KeptWrite(3, 2, false)))
+                .thenAccept(result ->
+                        assertThat(scene.kept).containsExactly(new KeptWrite(3, 2, false)))
                 .join();
     }
 

@@ -208,13 +208,12 @@ final class WriteScene {
     ShardInfo shard(long epoch, int... nodes) {
         List<Owner> owners =
                 IntStream.of(nodes)
-                        .mapToObj(
-                                node ->
-                                        new Owner(
-                                                new NodeId(node),
-                                                node == filling && epoch == 1
-                                                        ? OwnerState.FILLING
-                                                        : OwnerState.SERVING))
+                        .mapToObj(node ->
+                                new Owner(
+                                        new NodeId(node),
+                                        node == filling && epoch == 1
+                                                ? OwnerState.FILLING
+                                                : OwnerState.SERVING))
                         .toList();
         GridGeometry grid = new GridGeometry(new TimeRange(0, 1000), new HashKey(1, 2));
         return new ShardInfo(new ShardId(7), owners, grid, epoch);

@@ -62,10 +62,8 @@ final class SeriesByShape {
         if (count <= COLLECTED_RATIO * series.getLongCardinality()) {
             RoaringBitmap found = new RoaringBitmap();
             shapes.stream()
-                    .forEach(
-                            shape ->
-                                    found.addN(
-                                            ids, starts[shape], starts[shape + 1] - starts[shape]));
+                    .forEach(shape ->
+                            found.addN(ids, starts[shape], starts[shape + 1] - starts[shape]));
             series.and(found);
         }
     }

@@ -103,10 +103,9 @@ final class SeriesLifetimes {
 
     long heapBytes() {
         return bitmaps()
-                .mapToLong(
-                        bitmap ->
-                                bitmap.getLongSizeInBytes()
-                                        + OBJECT_BYTES * (2L + bitmap.getContainerCount()))
+                .mapToLong(bitmap ->
+                        bitmap.getLongSizeInBytes()
+                                + OBJECT_BYTES * (2L + bitmap.getContainerCount()))
                 .sum();
     }
 }

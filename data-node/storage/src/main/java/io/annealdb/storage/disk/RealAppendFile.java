@@ -67,18 +67,17 @@ final class RealAppendFile extends PooledFile<RandomAccessFile> implements Direc
 
     @Override
     public void write(ByteBuffer bytes) throws IOException {
-        guarded(
-                file -> {
-                    if (bytes.hasArray()) {
-                        int from = bytes.arrayOffset() + bytes.position();
-                        file.write(bytes.array(), from, bytes.remaining());
-                        bytes.position(bytes.limit());
-                    } else {
-                        byte[] copy = new byte[bytes.remaining()];
-                        bytes.get(copy);
-                        file.write(copy);
-                    }
-                });
+        guarded(file -> {
+            if (bytes.hasArray()) {
+                int from = bytes.arrayOffset() + bytes.position();
+                file.write(bytes.array(), from, bytes.remaining());
+                bytes.position(bytes.limit());
+            } else {
+                byte[] copy = new byte[bytes.remaining()];
+                bytes.get(copy);
+                file.write(copy);
+            }
+        });
         changes++;
     }
 
@@ -124,11 +123,10 @@ final class RealAppendFile extends PooledFile<RandomAccessFile> implements Direc
 
     @Override
     public void truncate(long size) throws IOException {
-        used(
-                file -> {
-                    file.setLength(size);
-                    file.seek(size);
-                });
+        used(file -> {
+            file.setLength(size);
+            file.seek(size);
+        });
         changes++;
     }
 }

@@ -117,12 +117,11 @@ final class DroppedFolders {
     /** Those that are not on their way back. */
     synchronized Set<ShardId> ids() {
         Set<ShardId> all = new TreeSet<>(unreadable);
-        notes.forEach(
-                (id, note) -> {
-                    if (!note.goes()) {
-                        all.add(id);
-                    }
-                });
+        notes.forEach((id, note) -> {
+            if (!note.goes()) {
+                all.add(id);
+            }
+        });
         return all;
     }
 

@@ -245,11 +245,8 @@ final class HeldShards {
 
     /** Before the engine closes: shards that are still pending stay on disk as they are. */
     void stop() {
-        pending.cancel(
-                entry ->
-                        unopened.put(
-                                entry.spec().id(),
-                                unopened(entry, "the storage engine is closed")));
+        pending.cancel(entry ->
+                unopened.put(entry.spec().id(), unopened(entry, "the storage engine is closed")));
     }
 
     /**

@@ -470,11 +470,9 @@ public final class LocalEngine implements Engine {
         }
         return databases
                 .largestIndex()
-                .map(
-                        largest ->
-                                "series take %.0f %% of their heap, then rows of new ones are refused: %s"
-                                        .formatted(
-                                                100 * seriesHeap.ratio(), largest.newestOrigin()));
+                .map(largest ->
+                        "series take %.0f %% of their heap, then rows of new ones are refused: %s"
+                                .formatted(100 * seriesHeap.ratio(), largest.newestOrigin()));
     }
 
     @Override

@@ -64,14 +64,13 @@ final class MergeQueue {
     }
 
     private void runNext() {
-        take().ifPresent(
-                        next -> {
-                            try {
-                                merger.accept(next.shard(), next.merge());
-                            } finally {
-                                ended(next.shard());
-                            }
-                        });
+        take().ifPresent(next -> {
+            try {
+                merger.accept(next.shard(), next.merge());
+            } finally {
+                ended(next.shard());
+            }
+        });
     }
 
     /** Empty ends the worker: all that waits has to wait for the merge under way. */

@@ -67,13 +67,12 @@ final class PendingIndexes {
             }
         }
         List<Runnable> due = new ArrayList<>();
-        pending.forEach(
-                (shard, index) -> {
-                    boolean provisionally = waiting.get(shard.index()) > waitingSeriesMax;
-                    if (index.isDue(shard.index().storedEnd(), provisionally)) {
-                        due.add(() -> write(shard, provisionally));
-                    }
-                });
+        pending.forEach((shard, index) -> {
+            boolean provisionally = waiting.get(shard.index()) > waitingSeriesMax;
+            if (index.isDue(shard.index().storedEnd(), provisionally)) {
+                due.add(() -> write(shard, provisionally));
+            }
+        });
         if (!due.isEmpty()) {
             planned.set(true);
             sideFiles.execute(() -> work(due));

@@ -113,11 +113,10 @@ final class HeadView implements SeriesSet {
         public RoaringBitmap ofAny(List<String> some) {
             RoaringBitmap found = new RoaringBitmap();
             for (List<String> batch : Lists.partition(some, NAMES_A_LOCK)) {
-                locked(
-                        () -> {
-                            batch.forEach(name -> names.addSeries(name, numbers, found));
-                            return found;
-                        });
+                locked(() -> {
+                    batch.forEach(name -> names.addSeries(name, numbers, found));
+                    return found;
+                });
             }
             found.and(numbers);
             return found;
@@ -155,11 +154,10 @@ final class HeadView implements SeriesSet {
                 RoaringBitmap among, BiPredicate<String, RoaringBitmap> visitor) {
             RoaringBitmap known = RoaringBitmap.and(among, numbers);
             return IntStream.range(0, size())
-                    .allMatch(
-                            at ->
-                                    visitor.test(
-                                            locked(() -> names.nameAt(at)),
-                                            locked(() -> names.seriesAt(at, known))));
+                    .allMatch(at ->
+                            visitor.test(
+                                    locked(() -> names.nameAt(at)),
+                                    locked(() -> names.seriesAt(at, known))));
         }
     }
 }

@@ -230,11 +230,10 @@ final class NamePostings implements Names {
                         : IntStream.range(0, count);
         byte[] texts = text;
         int[] ends = end;
-        return candidates.filter(
-                at -> {
-                    step.run();
-                    return at >= 0 && pattern.find(texts, start(ends, at), ends[at]);
-                });
+        return candidates.filter(at -> {
+            step.run();
+            return at >= 0 && pattern.find(texts, start(ends, at), ends[at]);
+        });
     }
 
     RoaringBitmap seriesOf(int[] names, RoaringBitmap among) {

@@ -24,9 +24,8 @@ final class NewestSeries {
             Map<String, Set<String>> tags =
                     values.computeIfAbsent(copy.measurement(), name -> new HashMap<>());
             copy.tags()
-                    .forEach(
-                            (tag, value) ->
-                                    tags.computeIfAbsent(tag, name -> new HashSet<>()).add(value));
+                    .forEach((tag, value) ->
+                            tags.computeIfAbsent(tag, name -> new HashSet<>()).add(value));
         }
     }
 

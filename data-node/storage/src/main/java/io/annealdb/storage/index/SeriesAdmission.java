@@ -108,10 +108,8 @@ final class SeriesAdmission {
 
     private boolean hasValue(TagOf tag, String value) {
         return numbers.sets().stream()
-                .anyMatch(
-                        set ->
-                                RoaringBitmap.intersects(
-                                        set.values(tag.tag).of(value), members(tag, set)));
+                .anyMatch(set ->
+                        RoaringBitmap.intersects(set.values(tag.tag).of(value), members(tag, set)));
     }
 
     /** Those above the limit are not counted. */

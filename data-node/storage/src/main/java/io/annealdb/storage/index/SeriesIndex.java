@@ -279,17 +279,16 @@ public final class SeriesIndex implements Closeable {
     }
 
     void inBackground(Work work) {
-        scheduler.execute(
-                () -> {
-                    try {
-                        work.run();
-                    } catch (InterruptedIOException e) {
-                        LOG.debug("{}: stopped while files were merged", folder);
-                    } catch (IOException | RuntimeException e) {
-                        metrics.failures.inc();
-                        LOG.warn("{}: series files stay as they are: {}", folder, e.getMessage());
-                    }
-                });
+        scheduler.execute(() -> {
+            try {
+                work.run();
+            } catch (InterruptedIOException e) {
+                LOG.debug("{}: stopped while files were merged", folder);
+            } catch (IOException | RuntimeException e) {
+                metrics.failures.inc();
+                LOG.warn("{}: series files stay as they are: {}", folder, e.getMessage());
+            }
+        });
     }
 
     /** Moves the newest series into a file now. */

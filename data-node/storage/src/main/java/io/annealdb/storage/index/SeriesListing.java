@@ -48,15 +48,14 @@ public final class SeriesListing implements Closeable {
     public Map<Integer, SeriesKey> keysOfFew(RoaringBitmap few) {
         Map<Integer, SeriesKey> keys = new HashMap<>();
         RoaringBitmap missing = new RoaringBitmap();
-        few.forEach(
-                (int number) -> {
-                    SeriesKey known = recent.get(number);
-                    if (known == null) {
-                        missing.add(number);
-                    } else {
-                        keys.put(number, known);
-                    }
-                });
+        few.forEach((int number) -> {
+            SeriesKey known = recent.get(number);
+            if (known == null) {
+                missing.add(number);
+            } else {
+                keys.put(number, known);
+            }
+        });
         if (!missing.isEmpty()) {
             forEach(
                     missing,

@@ -103,11 +103,10 @@ final class SeriesPacker {
         List<SeriesFile> files = new ArrayList<>();
         for (int number : folder.files()) {
             openFile(folder.filePath(number), () -> noteDamage(number))
-                    .ifPresent(
-                            file -> {
-                                names.put(file, number);
-                                files.add(file);
-                            });
+                    .ifPresent(file -> {
+                        names.put(file, number);
+                        files.add(file);
+                    });
         }
         if (files.size() < folder.files().size()) {
             folder.noteLoss();
@@ -415,12 +414,11 @@ final class SeriesPacker {
 
     private void remove(SeriesFile file) {
         int number = names.remove(file);
-        file.retire(
-                () -> {
-                    if (!stopped) { // else the number may be that of a later database's file
-                        folder.remove(number);
-                    }
-                });
+        file.retire(() -> {
+            if (!stopped) { // else the number may be that of a later database's file
+                folder.remove(number);
+            }
+        });
     }
 
     /** Ends what is under way, soon; nothing is begun any more. */

@@ -102,12 +102,11 @@ final class SubsetNames {
         for (String name : measurements) {
             Set<String> tags = tagsOf.apply(name);
             RoaringBitmap members = tagged.isEmpty() ? null : membersOf(name);
-            tagged.forEach(
-                    (tag, having) -> {
-                        if (!tags.contains(tag) && RoaringBitmap.intersects(having, members)) {
-                            tags.add(tag);
-                        }
-                    });
+            tagged.forEach((tag, having) -> {
+                if (!tags.contains(tag) && RoaringBitmap.intersects(having, members)) {
+                    tags.add(tag);
+                }
+            });
         }
     }
 

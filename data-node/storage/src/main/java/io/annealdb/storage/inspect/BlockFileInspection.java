@@ -91,11 +91,10 @@ final class BlockFileInspection {
         findings.holds("leastStamp", summary.minStamp().toString());
         findings.holds("highestStamp", summary.maxStamp().toString());
         Map<String, Set<Shape.Column>> measurements = new HashMap<>();
-        file.forEachShape(
-                (name, shape) ->
-                        measurements
-                                .computeIfAbsent(name, first -> new LinkedHashSet<>())
-                                .addAll(shape.columns()));
+        file.forEachShape((name, shape) ->
+                measurements
+                        .computeIfAbsent(name, first -> new LinkedHashSet<>())
+                        .addAll(shape.columns()));
         findings.holds(
                 "measurements",
                 measurements.entrySet().stream()

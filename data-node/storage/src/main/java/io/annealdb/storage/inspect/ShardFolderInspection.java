@@ -208,18 +208,17 @@ final class ShardFolderInspection {
             try {
                 inspector
                         .inspectSegment(path, findings)
-                        .ifPresent(
-                                scan -> {
-                                    if (endBefore >= 0 && endBefore < scan.previous()) {
-                                        findings.damaged(
-                                                "the segment before it was cut short: "
-                                                        + endBefore
-                                                        + " bytes are good, "
-                                                        + scan.previous()
-                                                        + " had been written");
-                                    }
-                                    endBefore = scan.goodEnd();
-                                });
+                        .ifPresent(scan -> {
+                            if (endBefore >= 0 && endBefore < scan.previous()) {
+                                findings.damaged(
+                                        "the segment before it was cut short: "
+                                                + endBefore
+                                                + " bytes are good, "
+                                                + scan.previous()
+                                                + " had been written");
+                            }
+                            endBefore = scan.goodEnd();
+                        });
             } catch (NoSuchFileException | FileNotFoundException e) {
                 return; // a flush has written its rows into a block file
             }

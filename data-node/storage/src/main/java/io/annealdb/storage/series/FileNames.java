@@ -119,25 +119,17 @@ final class FileNames implements Names {
         }
         RoaringBitmap found = new RoaringBitmap();
         TableCursor cursor = table.cursor();
-        wholeByTerm.forEach(
-                (term, whole) -> {
-                    for (boolean more = cursor.seek(term, term.length);
-                            more
-                                    && startsWith(cursor, term)
-                                    && (!whole || cursor.length() == term.length);
-                            more = !whole && cursor.next()) {
-                        step.run();
-                        if (isName(cursor)
-                                && pattern.find(cursor.key(), start.length, cursor.length())) {
-                            Numbers.addTo(
-                                    found,
-                                    cursor.bytes(),
-                                    cursor.valueFrom(),
-                                    cursor.valueTo(),
-                                    among);
-                        }
-                    }
-                });
+        wholeByTerm.forEach((term, whole) -> {
+            for (boolean more = cursor.seek(term, term.length);
+                    more && startsWith(cursor, term) && (!whole || cursor.length() == term.length);
+                    more = !whole && cursor.next()) {
+                step.run();
+                if (isName(cursor) && pattern.find(cursor.key(), start.length, cursor.length())) {
+                    Numbers.addTo(
+                            found, cursor.bytes(), cursor.valueFrom(), cursor.valueTo(), among);
+                }
+            }
+        });
         found.and(among);
         return found;
     }

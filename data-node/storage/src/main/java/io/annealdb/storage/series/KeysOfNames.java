@@ -45,12 +45,10 @@ final class KeysOfNames {
                 add(name, tag, numbers);
             }
         }
-        measurements.forEach(
-                (number, measurement) ->
-                        keys.put(
-                                SeriesKey.of(measurement, tags.getOrDefault(number, Map.of()))
-                                        .bytes(),
-                                number));
+        measurements.forEach((number, measurement) ->
+                keys.put(
+                        SeriesKey.of(measurement, tags.getOrDefault(number, Map.of())).bytes(),
+                        number));
         if (keys.size() != numbers.getCardinality()) {
             throw new DamagedSeriesException(file.path(), AMBIGUOUS);
         }

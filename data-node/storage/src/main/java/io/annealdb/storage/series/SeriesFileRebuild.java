@@ -61,17 +61,11 @@ public final class SeriesFileRebuild {
         }
         writeKeys(out);
         moreLost = !names.isWhole();
-        names.forEach(
-                name -> {
-                    writeLostNames(name, out);
-                    out.name(
-                            name.key(),
-                            name.length(),
-                            name.bytes(),
-                            name.valueFrom(),
-                            name.valueTo());
-                    checkNotStopped();
-                });
+        names.forEach(name -> {
+            writeLostNames(name, out);
+            out.name(name.key(), name.length(), name.bytes(), name.valueFrom(), name.valueTo());
+            checkNotStopped();
+        });
         writeLostNames(null, out);
     }
 
@@ -91,14 +85,13 @@ public final class SeriesFileRebuild {
                 throw new DamagedSeriesException(file.path(), KeysOfNames.AMBIGUOUS);
             }
         }
-        keys.forEach(
-                key -> {
-                    while (!lost.isEmpty() && isBefore(lost.firstKey(), key)) {
-                        write(lost.pollFirstEntry(), out);
-                    }
-                    out.series(key.key(), key.length(), key.number());
-                    checkNotStopped();
-                });
+        keys.forEach(key -> {
+            while (!lost.isEmpty() && isBefore(lost.firstKey(), key)) {
+                write(lost.pollFirstEntry(), out);
+            }
+            out.series(key.key(), key.length(), key.number());
+            checkNotStopped();
+        });
         while (!lost.isEmpty()) {
             write(lost.pollFirstEntry(), out);
         }
@@ -131,14 +124,12 @@ public final class SeriesFileRebuild {
         if (lostNames.isEmpty() && moreLost) {
             moreLost = false;
             lostBytes = 0;
-            keys.forEach(
-                    key -> {
-                        for (byte[] term :
-                                Terms.of(SeriesKey.ofCanonical(key.key(), 0, key.length()))) {
-                            addIfLost(term, key.number());
-                        }
-                        checkNotStopped();
-                    });
+            keys.forEach(key -> {
+                for (byte[] term : Terms.of(SeriesKey.ofCanonical(key.key(), 0, key.length()))) {
+                    addIfLost(term, key.number());
+                }
+                checkNotStopped();
+            });
         }
         return !lostNames.isEmpty();
     }

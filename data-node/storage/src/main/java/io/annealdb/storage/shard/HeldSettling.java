@@ -68,11 +68,10 @@ final class HeldSettling implements Settling {
     @Override
     public void makeDurable() throws IOException {
         if (held.isOpen()) {
-            held.look(
-                    shard -> {
-                        shard.settling().makeDurable();
-                        return shard;
-                    });
+            held.look(shard -> {
+                shard.settling().makeDurable();
+                return shard;
+            });
         }
     }
 

@@ -143,11 +143,10 @@ public final class HeldShard extends ForwardingShard {
     }
 
     private void workAndRest(Work work) throws IOException {
-        lookAndRest(
-                shard -> {
-                    work.on(shard);
-                    return shard;
-                });
+        lookAndRest(shard -> {
+            work.on(shard);
+            return shard;
+        });
     }
 
     @Override
@@ -183,11 +182,10 @@ public final class HeldShard extends ForwardingShard {
     public boolean restUnopened() {
         if (health() == ShardHealth.WHOLE) {
             RestReader.read(services.root(), spec)
-                    .ifPresent(
-                            found -> {
-                                rest = found;
-                                unchecked = true;
-                            });
+                    .ifPresent(found -> {
+                        rest = found;
+                        unchecked = true;
+                    });
         }
         return unchecked;
     }

@@ -55,11 +55,8 @@ record Rest(
     Optional<RoaringBitmap> series() {
         return seriesByFile
                 .map(Map::values)
-                .map(
-                        all ->
-                                all.size() == 1
-                                        ? all.iterator().next()
-                                        : RoaringBitmap.or(all.iterator()));
+                .map(all ->
+                        all.size() == 1 ? all.iterator().next() : RoaringBitmap.or(all.iterator()));
     }
 
     /** Without what is large, and can be read from the shard's files again. */

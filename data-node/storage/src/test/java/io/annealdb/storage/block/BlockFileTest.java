@@ -263,14 +263,13 @@ class BlockFileTest {
             disk.put("f.block", whole);
             disk.flipBit("f.block", 8L * at + at % 8);
             int place = at;
-            assertThatThrownBy(
-                            () ->
-                                    scrub(
-                                            BlockFile.open(
-                                                    disk,
-                                                    "f.block",
-                                                    silent(),
-                                                    key -> key.hashCode() & 0xFFFF)))
+            assertThatThrownBy(() ->
+                            scrub(
+                                    BlockFile.open(
+                                            disk,
+                                            "f.block",
+                                            silent(),
+                                            key -> key.hashCode() & 0xFFFF)))
                     .as("byte " + place)
                     .isInstanceOf(DamagedException.class);
         }

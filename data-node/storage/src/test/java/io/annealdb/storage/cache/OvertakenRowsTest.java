@@ -107,12 +107,9 @@ class OvertakenRowsTest {
         fill(random, 2_000, 3); // more than the trail remembers
         CachedSeries series = cache.held(SERIES);
         NavigableMap<Long, Stamp> highest = new TreeMap<>();
-        arrived.forEach(
-                row ->
-                        highest.merge(
-                                row.time(),
-                                row.stamp(),
-                                BinaryOperator.maxBy(Comparator.naturalOrder())));
+        arrived.forEach(row ->
+                highest.merge(
+                        row.time(), row.stamp(), BinaryOperator.maxBy(Comparator.naturalOrder())));
         for (int round = 0; round < 2_000; round++) {
             Stamp stamp = stamp(995 + random.nextInt(2_020));
             long from = random.nextInt(50 * 2_005);
@@ -142,10 +139,9 @@ class OvertakenRowsTest {
             long[] places = places();
             List<Long> expected =
                     IntStream.range(0, rowsAtMarks.get(mark))
-                            .filter(
-                                    row ->
-                                            from <= arrived.get(row).time()
-                                                    && arrived.get(row).time() <= to)
+                            .filter(row ->
+                                    from <= arrived.get(row).time()
+                                            && arrived.get(row).time() <= to)
                             .boxed()
                             .sorted(
                                     Comparator.comparing(

@@ -140,13 +140,12 @@ final class SimulatedDisk {
         folders.clear();
         folders.addAll(contents.folders());
         contents.files()
-                .forEach(
-                        (path, bytes) -> {
-                            Inode inode = new Inode();
-                            inode.append(ByteBuffer.wrap(bytes));
-                            inode.force();
-                            files.put(path, inode);
-                        });
+                .forEach((path, bytes) -> {
+                    Inode inode = new Inode();
+                    inode.append(ByteBuffer.wrap(bytes));
+                    inode.force();
+                    files.put(path, inode);
+                });
     }
 
     static String folderOf(String path) {

@@ -70,14 +70,12 @@ class CacheReliefTest {
         Fixture fixture = new Fixture(1, new TestOptions().cacheBytesMax(AMPLE).build());
         AtomicInteger rounds = new AtomicInteger();
         FutureTask<Void> writes =
-                new FutureTask<>(
-                        () -> {
-                            while (rounds.get() < 150) {
-                                fixture.shard.store(
-                                        round(rounds.getAndIncrement(), 100, 1_000, "h"));
-                            }
-                            return null;
-                        });
+                new FutureTask<>(() -> {
+                    while (rounds.get() < 150) {
+                        fixture.shard.store(round(rounds.getAndIncrement(), 100, 1_000, "h"));
+                    }
+                    return null;
+                });
         Thread writer = new Thread(writes);
         AtomicInteger roundsMeanwhile = new AtomicInteger();
         HookedDirectory.Hook outrun =

@@ -110,11 +110,10 @@ class HeapShortageTest {
 
     private FutureTask<Void> storeUntilDoneOrBlocked() {
         FutureTask<Void> write =
-                new FutureTask<>(
-                        () -> {
-                            store(100);
-                            return null;
-                        });
+                new FutureTask<>(() -> {
+                    store(100);
+                    return null;
+                });
         Thread writer = new Thread(write);
         writer.start();
         while (!write.isDone() && writer.getState() != Thread.State.TIMED_WAITING) {

@@ -158,10 +158,8 @@ class SeriesSweepTest {
             assertThat(engine.seriesCounts()).containsEntry(DATABASE, 1);
             assertThat(
                             IntStream.range(0, GridGeometry.BUCKETS)
-                                    .mapToLong(
-                                            bucket ->
-                                                    earlier.seriesSums(0, bucket, SliceSet.ALL)
-                                                            .values())
+                                    .mapToLong(bucket ->
+                                            earlier.seriesSums(0, bucket, SliceSet.ALL).values())
                                     .sum())
                     .as("deletes apply to series that are gone")
                     .isOne();

@@ -221,13 +221,12 @@ class WriteGateTest {
         for (int writer = 0; writer < 16; writer++) {
             List<Rows> batches = Stream.generate(() -> rows.mixed(60)).limit(30).toList();
             batches.forEach(model::store);
-            writers.add(
-                    () -> {
-                        for (Rows batch : batches) {
-                            shard.store(batch);
-                        }
-                        return null;
-                    });
+            writers.add(() -> {
+                for (Rows batch : batches) {
+                    shard.store(batch);
+                }
+                return null;
+            });
         }
         ExecutorService threads = Executors.newCachedThreadPool();
         try {
@@ -324,12 +323,11 @@ class WriteGateTest {
         // 10,000 bytes at 1,000 a second, of which a second's worth may come at once
         assertThat(now[0] - 5_000).isBetween(8_900L, 9_100L);
         RewritePace closed =
-                rate.pace(
-                        (values, bytes) -> {
-                            if (values == 0) {
-                                throw new IOException("closed");
-                            }
-                        });
+                rate.pace((values, bytes) -> {
+                    if (values == 0) {
+                        throw new IOException("closed");
+                    }
+                });
         long before = now[0];
         assertThatThrownBy(() -> closed.after(1, 1 << 20)).hasMessage("closed");
         assertThat(now[0] - before).isLessThanOrEqualTo(100);

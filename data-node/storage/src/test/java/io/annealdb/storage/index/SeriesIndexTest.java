@@ -303,12 +303,11 @@ class SeriesIndexTest {
         RoaringBitmap found = index.catalog().select(predicate);
         found.and(held);
         RoaringBitmap matching = new RoaringBitmap();
-        numbers.forEach(
-                (key, number) -> {
-                    if (predicate.matches(key)) {
-                        matching.add(number);
-                    }
-                });
+        numbers.forEach((key, number) -> {
+            if (predicate.matches(key)) {
+                matching.add(number);
+            }
+        });
         assertThat(found).as(predicate.toString()).isEqualTo(matching);
     }
 
@@ -482,12 +481,11 @@ class SeriesIndexTest {
             scheduler.runAll();
         }
         assertThat(index.admit(SeriesKey.of("m", Map.of("a", "a9")), limits))
-                .hasValueSatisfying(
-                        why ->
-                                assertThat(why)
-                                        .isEqualTo(
-                                                "max-values-per-tag limit exceeded (5/5):"
-                                                        + " measurement=\"m\" tag=\"a\" value=\"a9\""));
+                .hasValueSatisfying(why ->
+                        assertThat(why)
+                                .isEqualTo(
+                                        "max-values-per-tag limit exceeded (5/5):"
+                                                + " measurement=\"m\" tag=\"a\" value=\"a9\""));
         assertThat(index.admit(SeriesKey.of("m", Map.of("a", "a1")), limits)).isEmpty();
         assertThat(index.admit(SeriesKey.of("n", Map.of("a", "a9")), limits)).isEmpty();
     }

@@ -119,15 +119,14 @@ class ShardAmongManyTest {
     void aSearchCanBeEndedAndLeavesNothingHalfKnown(int fromWeek, int toWeek) {
         RoaringBitmap among = RoaringBitmap.bitmapOfRange(fromWeek * PODS, toWeek * PODS);
         SeriesPredicate search = pod("7-");
-        assertThatThrownBy(
-                        () ->
-                                index.catalog()
-                                        .select(
-                                                search,
-                                                among,
-                                                () -> {
-                                                    throw new CancellationException();
-                                                }))
+        assertThatThrownBy(() ->
+                        index.catalog()
+                                .select(
+                                        search,
+                                        among,
+                                        () -> {
+                                            throw new CancellationException();
+                                        }))
                 .isInstanceOf(CancellationException.class);
         assertThat(index.catalog().select(search, among)).isEqualTo(matching(search, among));
     }
@@ -212,10 +211,9 @@ class ShardAmongManyTest {
         }
         RoaringBitmap ofOtherFile = week(WEEKS - 4);
         assertThat(
-                        readsOf(
-                                () ->
-                                        assertThat(index.catalog().select(statement, ofOtherFile))
-                                                .isEqualTo(matching(statement, ofOtherFile))))
+                        readsOf(() ->
+                                assertThat(index.catalog().select(statement, ofOtherFile))
+                                        .isEqualTo(matching(statement, ofOtherFile))))
                 .isZero();
     }
 
@@ -263,12 +261,9 @@ class ShardAmongManyTest {
     @Test
     void filesWithoutASeriesOfTheShardAreNotRead() {
         assertThat(
-                        readsOf(
-                                () ->
-                                        assertThat(
-                                                        index.catalog()
-                                                                .select(pod("7-"), week(WEEKS - 1)))
-                                                .isNotEmpty()))
+                        readsOf(() ->
+                                assertThat(index.catalog().select(pod("7-"), week(WEEKS - 1)))
+                                        .isNotEmpty()))
                 .isZero();
     }
 
@@ -297,11 +292,9 @@ class ShardAmongManyTest {
     void theKeysOfAWeekAreNotReadOneByOne() {
         List<SeriesKey> read = new ArrayList<>();
         assertThat(
-                        readsOf(
-                                () ->
-                                        index.catalog()
-                                                .forEachKey(
-                                                        week(3), (key, number) -> read.add(key))))
+                        readsOf(() ->
+                                index.catalog()
+                                        .forEachKey(week(3), (key, number) -> read.add(key))))
                 .isLessThan(PODS / 4);
         assertThat(read).containsExactlyInAnyOrderElementsOf(keys.subList(3 * PODS, 4 * PODS));
     }
@@ -314,14 +307,13 @@ class ShardAmongManyTest {
             OrderedSeries series = listing.inOrder(some);
             assertThat(series.parts(4))
                     .hasSize(4)
-                    .allSatisfy(
-                            part -> {
-                                int count = 0;
-                                for (KeyWalk walk = series.walk(part); walk.next(); ) {
-                                    count++;
-                                }
-                                assertThat(count).isBetween(PODS / 16, PODS / 4);
-                            });
+                    .allSatisfy(part -> {
+                        int count = 0;
+                        for (KeyWalk walk = series.walk(part); walk.next(); ) {
+                            count++;
+                        }
+                        assertThat(count).isBetween(PODS / 16, PODS / 4);
+                    });
         }
     }
 

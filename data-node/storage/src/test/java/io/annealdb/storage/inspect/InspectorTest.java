@@ -112,10 +112,8 @@ class InspectorTest {
         Inspection shard = inspect(fixture.disk, fixture.dataFolder());
         long rows =
                 Stream.of("block file", "log segment")
-                        .flatMap(
-                                kind ->
-                                        shard.files().stream()
-                                                .filter(file -> file.kind().equals(kind)))
+                        .flatMap(kind ->
+                                shard.files().stream().filter(file -> file.kind().equals(kind)))
                         .mapToLong(file -> (long) file.holds().get("rows"))
                         .sum();
         assertThat(rows).isEqualTo(fixture.shard.rowCount());

@@ -46,15 +46,14 @@ class ForceRoundTest {
     private void write() throws IOException {
         ShardLog.Position record = log.append(RecordFile.record(1, new byte[] {42}));
         Thread writer =
-                new Thread(
-                        () -> {
-                            try {
-                                ShardLog.force(record);
-                                durable.incrementAndGet();
-                            } catch (IOException e) {
-                                // its writer is told that it may be lost
-                            }
-                        });
+                new Thread(() -> {
+                    try {
+                        ShardLog.force(record);
+                        durable.incrementAndGet();
+                    } catch (IOException e) {
+                        // its writer is told that it may be lost
+                    }
+                });
         writers.add(writer);
         writer.start();
         while (writer.getState() != Thread.State.WAITING) {

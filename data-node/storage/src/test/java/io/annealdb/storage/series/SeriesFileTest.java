@@ -84,12 +84,11 @@ class SeriesFileTest {
         }
         SeriesFile file = write("f.series", values);
         assertThat(file.separatorBytes()).isLessThan(2 * 2_000 * 800 / 50);
-        values.forEach(
-                (value, number) -> {
-                    assertThat(file.find(key(value))).isEqualTo(number);
-                    assertThat(file.key(number)).isEqualTo(key(value));
-                    assertThat(file.values("t").of(value)).containsExactly(number);
-                });
+        values.forEach((value, number) -> {
+            assertThat(file.find(key(value))).isEqualTo(number);
+            assertThat(file.key(number)).isEqualTo(key(value));
+            assertThat(file.values("t").of(value)).containsExactly(number);
+        });
         FileSubset all = file.subset(file.numbers()).orElseThrow();
         List<byte[]> cuts = new ArrayList<>(all.cuts(7));
         cuts.add(null);
@@ -124,20 +123,15 @@ class SeriesFileTest {
                 new TreeSet<>(values.keySet().stream().map(SeriesFileTest::key).toList());
         SeriesFile.Finder inOrder = file.finder();
 
-        asked.forEach(
-                (key, number) -> {
-                    assertThat(file.find(key)).isEqualTo(number);
-                    assertThat(inOrder.find(key)).isEqualTo(number);
-                    if (random.nextInt(5) == 0) {
-                        boolean found = cursor.seek(key.bytes(), key.bytes().length);
-                        assertThat(
-                                        found
-                                                ? SeriesKey.ofCanonical(
-                                                        cursor.key(), 0, cursor.length())
-                                                : null)
-                                .isEqualTo(held.ceiling(key));
-                    }
-                });
+        asked.forEach((key, number) -> {
+            assertThat(file.find(key)).isEqualTo(number);
+            assertThat(inOrder.find(key)).isEqualTo(number);
+            if (random.nextInt(5) == 0) {
+                boolean found = cursor.seek(key.bytes(), key.bytes().length);
+                assertThat(found ? SeriesKey.ofCanonical(cursor.key(), 0, cursor.length()) : null)
+                        .isEqualTo(held.ceiling(key));
+            }
+        });
     }
 
     /** As in a file that was merged of others, around a smaller one. */
@@ -226,13 +220,11 @@ class SeriesFileTest {
         assertThat(merged.numbers().getCardinality()).isEqualTo(all.size());
         assertThat(merged.values("t").ofAll()).isEqualTo(merged.numbers());
         assertThat(merged.measurements().of("m")).isEqualTo(merged.numbers());
-        all.forEach(
-                (value, number) -> {
-                    assertThat(merged.find(key(value))).isEqualTo(number);
-                    assertThat(merged.key(number)).isEqualTo(key(value));
-                    assertThat(merged.values("t").of(value))
-                            .isEqualTo(RoaringBitmap.bitmapOf(number));
-                });
+        all.forEach((value, number) -> {
+            assertThat(merged.find(key(value))).isEqualTo(number);
+            assertThat(merged.key(number)).isEqualTo(key(value));
+            assertThat(merged.values("t").of(value)).isEqualTo(RoaringBitmap.bitmapOf(number));
+        });
         assertThat(merged.find(key("none"))).isEqualTo(-1);
         assertThatThrownBy(
                         () -> {
@@ -254,12 +246,11 @@ class SeriesFileTest {
         SeriesFile file = write("f.series", values);
         for (int share : new int[] {3, 40, 300, 1_500}) {
             Map<SeriesKey, Integer> wanted = new TreeMap<>();
-            values.forEach(
-                    (value, number) -> {
-                        if (random.nextInt(share) == 0) {
-                            wanted.put(key(value), number);
-                        }
-                    });
+            values.forEach((value, number) -> {
+                if (random.nextInt(share) == 0) {
+                    wanted.put(key(value), number);
+                }
+            });
             Map<SeriesKey, Integer> found = new TreeMap<>();
             file.forEach(
                     RoaringBitmap.bitmapOfUnordered(Ints.toArray(wanted.values())),

@@ -118,20 +118,19 @@ class AlikeMeasurementsTest {
     private static List<String> values(ShardView view, SeriesPredicate series) {
         List<String> values = new ArrayList<>();
         view.scan(new ShardView.Scan(series, List.of("v", "w"), 0, 9, true))
-                .forEachRemaining(
-                        run -> {
-                            for (SeriesColumns.Column column : run.columns()) {
-                                for (int row = 0; row < run.size(); row++) {
-                                    values.add(
-                                            column.type() == null || !column.has(row)
-                                                    ? "-"
-                                                    : run.series()
-                                                            + " "
-                                                            + column.type()
-                                                            + column.bits()[row]);
-                                }
-                            }
-                        });
+                .forEachRemaining(run -> {
+                    for (SeriesColumns.Column column : run.columns()) {
+                        for (int row = 0; row < run.size(); row++) {
+                            values.add(
+                                    column.type() == null || !column.has(row)
+                                            ? "-"
+                                            : run.series()
+                                                    + " "
+                                                    + column.type()
+                                                    + column.bits()[row]);
+                        }
+                    }
+                });
         return values;
     }
 

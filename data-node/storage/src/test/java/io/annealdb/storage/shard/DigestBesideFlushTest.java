@@ -67,14 +67,13 @@ class DigestBesideFlushTest {
         HookedDirectory.Hook begin =
                 () -> {
                     digesting =
-                            new Thread(
-                                    () -> {
-                                        try {
-                                            root.complete(shard[0].root());
-                                        } catch (IOException | RuntimeException e) {
-                                            root.completeExceptionally(e);
-                                        }
-                                    });
+                            new Thread(() -> {
+                                try {
+                                    root.complete(shard[0].root());
+                                } catch (IOException | RuntimeException e) {
+                                    root.completeExceptionally(e);
+                                }
+                            });
                     digesting.start();
                     await(begun);
                 };

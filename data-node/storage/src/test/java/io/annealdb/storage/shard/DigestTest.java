@@ -109,13 +109,10 @@ class DigestTest {
         ShardRoot before = model.root();
         boolean[] flushed = new boolean[1];
         ShardRoot root =
-                rootWhile(
-                        () -> {
-                            CompletableFuture.runAsync(this::flush)
-                                    .orTimeout(60, TimeUnit.SECONDS)
-                                    .join();
-                            flushed[0] = true;
-                        });
+                rootWhile(() -> {
+                    CompletableFuture.runAsync(this::flush).orTimeout(60, TimeUnit.SECONDS).join();
+                    flushed[0] = true;
+                });
         assertThat(flushed[0]).isTrue();
         assertThat(root).isEqualTo(before);
         assertThat(shard.root()).isEqualTo(before);

@@ -51,14 +51,13 @@ class HeldShardTest {
                             public void closed(LocalShard closed) {}
                         });
         Thread opens =
-                new Thread(
-                        () -> {
-                            try {
-                                shard.opened();
-                            } catch (IOException expected) {
-                                // it never opens
-                            }
-                        });
+                new Thread(() -> {
+                    try {
+                        shard.opened();
+                    } catch (IOException expected) {
+                        // it never opens
+                    }
+                });
         opens.start();
         begun.await();
         assertThat(shard.bytes()).isZero();

@@ -83,11 +83,10 @@ class MergeTest {
                 () -> {
                     fixture.store(5);
                     FutureTask<Void> flush =
-                            new FutureTask<>(
-                                    () -> {
-                                        fixture.shard.flush();
-                                        return null;
-                                    });
+                            new FutureTask<>(() -> {
+                                fixture.shard.flush();
+                                return null;
+                            });
                     new Thread(flush).start();
                     try {
                         flush.get(60, TimeUnit.SECONDS);
@@ -104,11 +103,10 @@ class MergeTest {
     @Test
     void aStopWaitsForNoMergeAndLosesNothing() throws Exception {
         FutureTask<Void> stop =
-                new FutureTask<>(
-                        () -> {
-                            fixture.engine.close();
-                            return null;
-                        });
+                new FutureTask<>(() -> {
+                    fixture.engine.close();
+                    return null;
+                });
         Thread stopping = new Thread(stop);
         filled(
                 2,

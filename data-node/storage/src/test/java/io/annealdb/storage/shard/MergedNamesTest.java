@@ -78,12 +78,9 @@ class MergedNamesTest {
     private static List<String> fields(NameSource names, SeriesPredicate where) {
         List<String> all = new ArrayList<>();
         names.fieldsByMeasurement(where, MeasurementRange.ALL)
-                .forEach(
-                        (name, fields) ->
-                                fields.forEach(
-                                        (field, types) ->
-                                                types.forEach(
-                                                        type -> all.add(name + field + type))));
+                .forEach((name, fields) ->
+                        fields.forEach((field, types) ->
+                                types.forEach(type -> all.add(name + field + type))));
         return all;
     }
 

@@ -37,11 +37,10 @@ final class CellReads {
         Map<Integer, List<ModelShard.Place>> byCell =
                 visible.stream()
                         .collect(
-                                groupingBy(
-                                        place ->
-                                                grid.window(place.time()) * GridGeometry.BUCKETS
-                                                        + GridGeometry.bucket(
-                                                                hash.series(place.series()))));
+                                groupingBy(place ->
+                                        grid.window(place.time()) * GridGeometry.BUCKETS
+                                                + GridGeometry.bucket(
+                                                        hash.series(place.series()))));
         Random random = new Random(visible.size());
         List<Integer> cells = new ArrayList<>(byCell.keySet());
         Collections.shuffle(cells, random);
@@ -53,10 +52,9 @@ final class CellReads {
                 CellDigest sum = summed.sums().cell(window, bucket);
                 if (cell == cells.get(0)) {
                     view.subcellSums(1L << window)
-                            .ifPresent(
-                                    subcells ->
-                                            assertThat(version(subcells, window, bucket))
-                                                    .isEqualTo(sum.version()));
+                            .ifPresent(subcells ->
+                                    assertThat(version(subcells, window, bucket))
+                                            .isEqualTo(sum.version()));
                 }
                 assertThat(view.seriesSums(window, bucket, SliceSet.ALL).total()).isEqualTo(sum);
                 List<CellDigest> slices = view.sliceSums(window, bucket);
@@ -94,13 +92,12 @@ final class CellReads {
             }
         }
         view.narrow(some.build());
-        expected.forEach(
-                (cell, version) -> {
-                    int window = cell / GridGeometry.BUCKETS;
-                    int bucket = cell % GridGeometry.BUCKETS;
-                    assertThat(view.seriesSums(window, bucket, SliceSet.ALL).total().version())
-                            .isEqualTo(version);
-                });
+        expected.forEach((cell, version) -> {
+            int window = cell / GridGeometry.BUCKETS;
+            int bucket = cell % GridGeometry.BUCKETS;
+            assertThat(view.seriesSums(window, bucket, SliceSet.ALL).total().version())
+                    .isEqualTo(version);
+        });
     }
 
     private static void assertStampsAddUp(
@@ -137,21 +134,20 @@ final class CellReads {
     private static List<SeriesCount> counts(List<ModelShard.Place> places) {
         List<SeriesCount> counts = new ArrayList<>();
         new TreeMap<>(places.stream().collect(groupingBy(ModelShard.Place::series)))
-                .forEach(
-                        (series, values) -> {
-                            var times =
-                                    values.stream()
-                                            .mapToLong(ModelShard.Place::time)
-                                            .distinct()
-                                            .summaryStatistics();
-                            counts.add(
-                                    new SeriesCount(
-                                            series,
-                                            times.getCount(),
-                                            values.size(),
-                                            times.getMin(),
-                                            times.getMax()));
-                        });
+                .forEach((series, values) -> {
+                    var times =
+                            values.stream()
+                                    .mapToLong(ModelShard.Place::time)
+                                    .distinct()
+                                    .summaryStatistics();
+                    counts.add(
+                            new SeriesCount(
+                                    series,
+                                    times.getCount(),
+                                    values.size(),
+                                    times.getMin(),
+                                    times.getMax()));
+                });
         return counts;
     }
 }

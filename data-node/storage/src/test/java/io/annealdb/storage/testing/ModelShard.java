@@ -100,12 +100,11 @@ public final class ModelShard {
         TreeMap<Place, Version> visible = new TreeMap<>(winners); // sorted: copied in one pass
         for (Delete delete : deletes) {
             visible.entrySet()
-                    .removeIf(
-                            each ->
-                                    delete.hides(
-                                            each.getKey().series(),
-                                            each.getKey().time(),
-                                            each.getValue().stamp()));
+                    .removeIf(each ->
+                            delete.hides(
+                                    each.getKey().series(),
+                                    each.getKey().time(),
+                                    each.getValue().stamp()));
         }
         return visible;
     }
@@ -146,28 +145,25 @@ public final class ModelShard {
         ItemHash hash = new ItemHash(geometry.key());
         DigestGrid grid = new DigestGrid();
         visible()
-                .forEach(
-                        (place, version) -> {
-                            ItemHash.SeriesHash series = hash.series(place.series());
-                            long bits =
-                                    version.value() instanceof FieldValue.StringValue text
-                                            ? hash.text(
-                                                    text.value().getBytes(StandardCharsets.UTF_8))
-                                            : bits(version.value());
-                            long item =
-                                    ItemHash.item(
-                                            ItemHash.row(series, place.time()),
-                                            hash.field(
-                                                    place.column().name(), place.column().type()),
-                                            bits);
-                            grid.add(
-                                    geometry.window(place.time()),
-                                    GridGeometry.bucket(series),
-                                    item,
-                                    ItemHash.upper(item, series),
-                                    ItemHash.version(item, hash.stamp(version.stamp())),
-                                    1);
-                        });
+                .forEach((place, version) -> {
+                    ItemHash.SeriesHash series = hash.series(place.series());
+                    long bits =
+                            version.value() instanceof FieldValue.StringValue text
+                                    ? hash.text(text.value().getBytes(StandardCharsets.UTF_8))
+                                    : bits(version.value());
+                    long item =
+                            ItemHash.item(
+                                    ItemHash.row(series, place.time()),
+                                    hash.field(place.column().name(), place.column().type()),
+                                    bits);
+                    grid.add(
+                            geometry.window(place.time()),
+                            GridGeometry.bucket(series),
+                            item,
+                            ItemHash.upper(item, series),
+                            ItemHash.version(item, hash.stamp(version.stamp())),
+                            1);
+                });
         long sum = 0;
         for (Delete delete : deletes) {
             if (!hasSettled(delete, settled)
@@ -204,10 +200,9 @@ public final class ModelShard {
 
     private boolean hasSettled(Delete delete, SettledCells settled) {
         return cells(delete)
-                .allMatch(
-                        cell ->
-                                settled.at(cell / GridGeometry.BUCKETS, cell % GridGeometry.BUCKETS)
-                                        >= delete.stamp().hlc());
+                .allMatch(cell ->
+                        settled.at(cell / GridGeometry.BUCKETS, cell % GridGeometry.BUCKETS)
+                                >= delete.stamp().hlc());
     }
 
     public List<Delete> deletesAbove(SettledCells settled) {
@@ -218,16 +213,15 @@ public final class ModelShard {
     public Rows visibleRows(Predicate<Place> wanted) {
         Rows.Builder rows = Rows.builder();
         visible()
-                .forEach(
-                        (place, version) -> {
-                            if (wanted.test(place)) {
-                                rows.add(
-                                        place.series(),
-                                        place.time(),
-                                        version.stamp(),
-                                        Map.of(place.column().name(), version.value()));
-                            }
-                        });
+                .forEach((place, version) -> {
+                    if (wanted.test(place)) {
+                        rows.add(
+                                place.series(),
+                                place.time(),
+                                version.stamp(),
+                                Map.of(place.column().name(), version.value()));
+                    }
+                });
         return rows.build();
     }
 
@@ -251,19 +245,17 @@ public final class ModelShard {
             }
         }
         Map<SeriesKey, TreeMap<Long, Map<String, FieldValue>>> read = new TreeMap<>();
-        visible.forEach(
-                (place, version) -> {
-                    String name = place.column().name();
-                    FieldType first =
-                            typesHeld.get(place.series().measurement() + "\0" + name).get(0);
-                    FieldType own = place.column().type();
-                    boolean taken = own == first || own.numeric() && first.numeric();
-                    if (fields.contains(name) && taken) {
-                        read.computeIfAbsent(place.series(), key -> new TreeMap<>())
-                                .computeIfAbsent(place.time(), time -> new TreeMap<>())
-                                .putIfAbsent(name, cast(version.value(), first));
-                    }
-                });
+        visible.forEach((place, version) -> {
+            String name = place.column().name();
+            FieldType first = typesHeld.get(place.series().measurement() + "\0" + name).get(0);
+            FieldType own = place.column().type();
+            boolean taken = own == first || own.numeric() && first.numeric();
+            if (fields.contains(name) && taken) {
+                read.computeIfAbsent(place.series(), key -> new TreeMap<>())
+                        .computeIfAbsent(place.time(), time -> new TreeMap<>())
+                        .putIfAbsent(name, cast(version.value(), first));
+            }
+        });
         return read;
     }
 

@@ -152,12 +152,11 @@ public final class ShardReads {
         List<Point> points = new ArrayList<>();
         for (ShardView.Part part : parts) {
             part.rows()
-                    .forEachRemaining(
-                            run -> {
-                                for (int row = 0; row < run.size(); row++) {
-                                    points.add(new Point(run.series(), run.times()[row]));
-                                }
-                            });
+                    .forEachRemaining(run -> {
+                        for (int row = 0; row < run.size(); row++) {
+                            points.add(new Point(run.series(), run.times()[row]));
+                        }
+                    });
         }
         return points;
     }
@@ -244,9 +243,8 @@ public final class ShardReads {
         assertThat(view.tagKeys(some).values())
                 .allMatch(keys -> keys.equals(Set.of("host", "zone")));
         List<TagValue> values = new ArrayList<>();
-        hosts.forEach(
-                (measurement, of) ->
-                        of.forEach(host -> values.add(new TagValue(measurement, "host", host))));
+        hosts.forEach((measurement, of) ->
+                of.forEach(host -> values.add(new TagValue(measurement, "host", host))));
         Set<String> keys = Set.of("host", "none");
         assertThat(ShardReads.<TagValue>pages(page -> view.tagValues(some, keys, page)))
                 .isEqualTo(values);
@@ -278,12 +276,11 @@ public final class ShardReads {
                                 ascending,
                                 1,
                                 List.of()))
-                .forEachRemaining(
-                        run -> {
-                            if (!found.containsKey(run.series())) {
-                                addRow(run, 0, fields, found);
-                            }
-                        });
+                .forEachRemaining(run -> {
+                    if (!found.containsKey(run.series())) {
+                        addRow(run, 0, fields, found);
+                    }
+                });
         return ends(found, TreeMap::firstEntry);
     }
 

@@ -132,11 +132,9 @@ public final class Tallies implements RowSink {
     /** The time and value at an edge of each field of each series. */
     List<String> at(Edge wanted) {
         List<String> found = new ArrayList<>();
-        fields.forEach(
-                (series, tallies) ->
-                        tallies.forEach(
-                                (field, tally) ->
-                                        found.add(series + " " + field + " " + tally.at(wanted))));
+        fields.forEach((series, tallies) ->
+                tallies.forEach((field, tally) ->
+                        found.add(series + " " + field + " " + tally.at(wanted))));
         return found;
     }
 

@@ -55,11 +55,10 @@ final class LightCall<Q, A> extends ClientCall<Q, A> {
         this.headers = headers;
         Executor callbacks = options.getExecutor() == null ? Runnable::run : options.getExecutor();
         outcome.orTimeout(nanosLeft(), TimeUnit.NANOSECONDS)
-                .whenComplete(
-                        (answer, failure) -> {
-                            exchange.close();
-                            callbacks.execute(() -> end(answer, failure));
-                        });
+                .whenComplete((answer, failure) -> {
+                    exchange.close();
+                    callbacks.execute(() -> end(answer, failure));
+                });
     }
 
     private long nanosLeft() {

@@ -59,12 +59,11 @@ final class ClientNegotiator implements ProtocolNegotiator {
                                         !(remote instanceof InetSocketAddress address)
                                                 || tls.speaksTo(address);
                                 context.executor()
-                                        .execute(
-                                                () -> {
-                                                    goOn(context, secured ? secure : plain);
-                                                    context.connect(remote, local, promise);
-                                                    context.pipeline().remove(this);
-                                                });
+                                        .execute(() -> {
+                                            goOn(context, secured ? secure : plain);
+                                            context.connect(remote, local, promise);
+                                            context.pipeline().remove(this);
+                                        });
                             },
                             "tls-question");
             asking.setDaemon(true);

@@ -103,12 +103,11 @@ public final class ClusterTls {
 
     /** Has later connections begin with a handshake, and with what the files hold by then. */
     public void renewSessions(SSLSessionContext sessions) {
-        onRenewal(
-                () ->
-                        Collections.list(sessions.getIds()).stream()
-                                .map(sessions::getSession)
-                                .filter(Objects::nonNull)
-                                .forEach(SSLSession::invalidate));
+        onRenewal(() ->
+                Collections.list(sessions.getIds()).stream()
+                        .map(sessions::getSession)
+                        .filter(Objects::nonNull)
+                        .forEach(SSLSession::invalidate));
     }
 
     /** Tells of a connection between nodes after its handshake, whoever has opened it. */

@@ -21,10 +21,8 @@ public final class HandshakeWords {
     /** Empty if it did not fail for a certificate or for want of TLS, but for a lost connection. */
     public static Optional<String> of(Throwable failure) {
         return causes(failure)
-                .filter(
-                        each ->
-                                each instanceof RefusedCertificateException
-                                        || each instanceof SSLException)
+                .filter(each ->
+                        each instanceof RefusedCertificateException || each instanceof SSLException)
                 .reduce((outer, inner) -> inner)
                 .map(HandshakeWords::words)
                 .filter(words -> !words.isEmpty());

@@ -22,12 +22,11 @@ public final class RefusalLog {
 
     /** Made at the first refusal: most commands see none. */
     private final Supplier<Cache<String, Boolean>> said =
-            Suppliers.memoize(
-                    () ->
-                            CacheBuilder.newBuilder()
-                                    .maximumSize(REMEMBERED_MAX)
-                                    .expireAfterWrite(Duration.ofMinutes(1))
-                                    .build());
+            Suppliers.memoize(() ->
+                    CacheBuilder.newBuilder()
+                            .maximumSize(REMEMBERED_MAX)
+                            .expireAfterWrite(Duration.ofMinutes(1))
+                            .build());
 
     /**
      * @param port what the connections are for, in words

@@ -56,10 +56,9 @@ public record RevokedCertificates(List<X509CRL> lists) {
             throws IOException {
         List<X509Certificate> issuers =
                 authorities.stream()
-                        .filter(
-                                each ->
-                                        each.getSubjectX500Principal()
-                                                .equals(list.getIssuerX500Principal()))
+                        .filter(each ->
+                                each.getSubjectX500Principal()
+                                        .equals(list.getIssuerX500Principal()))
                         .toList();
         if (!issuers.isEmpty() && issuers.stream().noneMatch(each -> isSignedBy(list, each))) {
             throw new IOException(
@@ -84,10 +83,8 @@ public record RevokedCertificates(List<X509CRL> lists) {
         return lists.isEmpty()
                 ? Optional.empty()
                 : Stream.of(chain)
-                        .flatMap(
-                                each ->
-                                        lists.stream()
-                                                .map(list -> list.getRevokedCertificate(each)))
+                        .flatMap(each ->
+                                lists.stream().map(list -> list.getRevokedCertificate(each)))
                         .filter(Objects::nonNull)
                         .map(X509CRLEntry::getRevocationDate)
                         .map(Date::toInstant)

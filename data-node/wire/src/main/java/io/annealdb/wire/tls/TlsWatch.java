@@ -82,13 +82,12 @@ final class TlsWatch {
         content.revoked()
                 .nextDue()
                 .filter(due -> due.isBefore(now))
-                .ifPresent(
-                        due ->
-                                LOG.warn(
-                                        "The list of revoked certificates should have been replaced"
-                                                + " by {}. It stays in use, but whoever was revoked"
-                                                + " since is still taken.",
-                                        due));
+                .ifPresent(due ->
+                        LOG.warn(
+                                "The list of revoked certificates should have been replaced"
+                                        + " by {}. It stays in use, but whoever was revoked"
+                                        + " since is still taken.",
+                                due));
     }
 
     private static void warnOfEnd(X509Certificate certificate, String advice, Instant now) {

@@ -231,13 +231,12 @@ class LightChannelTest {
     @Test
     void aServerThatIsFrozenIsWaitedForUntilTheDeadline() throws IOException {
         try (ServerSocket frozen = listening()) {
-            assertThatThrownBy(
-                            () ->
-                                    ClientCalls.blockingUnaryCall(
-                                            light(frozen.getLocalPort()),
-                                            METHOD,
-                                            within(100),
-                                            StringValue.of("1 a")))
+            assertThatThrownBy(() ->
+                            ClientCalls.blockingUnaryCall(
+                                    light(frozen.getLocalPort()),
+                                    METHOD,
+                                    within(100),
+                                    StringValue.of("1 a")))
                     .hasMessageStartingWith("DEADLINE_EXCEEDED");
         }
         assertThat(fullCalls).hasValue(0);
@@ -307,16 +306,15 @@ class LightChannelTest {
     /** Sends some bytes to one caller, and nothing after them. */
     private static ServerSocket answering(byte[] bytes) throws IOException {
         ServerSocket socket = listening();
-        CompletableFuture.runAsync(
-                () -> {
-                    try (Socket caller = socket.accept()) {
-                        caller.getOutputStream().write(bytes);
-                        caller.shutdownOutput();
-                        caller.getInputStream().transferTo(OutputStream.nullOutputStream());
-                    } catch (IOException e) {
-                        // The caller has gone; the test looks at what it made of the bytes.
-                    }
-                });
+        CompletableFuture.runAsync(() -> {
+            try (Socket caller = socket.accept()) {
+                caller.getOutputStream().write(bytes);
+                caller.shutdownOutput();
+                caller.getInputStream().transferTo(OutputStream.nullOutputStream());
+            } catch (IOException e) {
+                // The caller has gone; the test looks at what it made of the bytes.
+            }
+        });
         return socket;
     }
 }

@@ -224,10 +224,8 @@ public final class MetaClient implements MetaService {
         addresses.learn(
                 status.getImage().getVersion(),
                 status.getImage().getMetaNodesList().stream()
-                        .map(
-                                node ->
-                                        new MetaAddresses.Named(
-                                                node.getName(), node.getOperatorAddress()))
+                        .map(node ->
+                                new MetaAddresses.Named(node.getName(), node.getOperatorAddress()))
                         .toList());
         return status.getLeader().isEmpty() ? statusWithLeader().orElse(status) : status;
     }

@@ -49,18 +49,17 @@ public final class RollCall {
 
     private static Map<String, PeerReply> answers(Map<String, ListenableFuture<PeerReply>> calls) {
         Map<String, PeerReply> answers = new LinkedHashMap<>();
-        calls.forEach(
-                (name, call) -> {
-                    try {
-                        answers.put(name, call.get());
-                    } catch (ExecutionException e) {
-                        if (lives(Status.fromThrowable(e.getCause()))) {
-                            answers.put(name, PeerReply.newBuilder().setName(name).build());
-                        }
-                    } catch (InterruptedException e) {
-                        Thread.currentThread().interrupt();
-                    }
-                });
+        calls.forEach((name, call) -> {
+            try {
+                answers.put(name, call.get());
+            } catch (ExecutionException e) {
+                if (lives(Status.fromThrowable(e.getCause()))) {
+                    answers.put(name, PeerReply.newBuilder().setName(name).build());
+                }
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        });
         return answers;
     }
 

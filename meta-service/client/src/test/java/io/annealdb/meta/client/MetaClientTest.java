@@ -186,10 +186,8 @@ class MetaClientTest {
     void whenNobodyAnswersTheMessageNamesEachAndWhy() {
         metas.get(0).server.close();
         Stream.of(1, 2)
-                .forEach(
-                        i ->
-                                metas.get(i).failing =
-                                        Status.UNAVAILABLE.withDescription("no majority"));
+                .forEach(i ->
+                        metas.get(i).failing = Status.UNAVAILABLE.withDescription("no majority"));
         MetaUnavailableException e =
                 catchThrowableOfType(MetaUnavailableException.class, () -> client.execute(CREATE));
         assertThat(e)
@@ -322,10 +320,8 @@ class MetaClientTest {
         metas.get(2).leader = "meta-3";
 
         await().ignoreExceptions()
-                .until(
-                        () ->
-                                !client.heartbeat(HeartbeatRequest.getDefaultInstance())
-                                        .getLeaderless());
+                .until(() ->
+                        !client.heartbeat(HeartbeatRequest.getDefaultInstance()).getLeaderless());
 
         assertThat(client.execute(CREATE).getImageVersion()).isEqualTo(2);
     }

@@ -17,24 +17,21 @@ public final class AccountCodec {
                         .setPassword(user.password().text())
                         .setAdmin(user.admin());
         user.privileges()
-                .forEach(
-                        (database, privilege) ->
-                                out.addGrants(
-                                        GrantProto.newBuilder()
-                                                .setDatabase(database)
-                                                .setPrivilege(
-                                                        PrivilegeProto.valueOf(privilege.name()))));
+                .forEach((database, privilege) ->
+                        out.addGrants(
+                                GrantProto.newBuilder()
+                                        .setDatabase(database)
+                                        .setPrivilege(PrivilegeProto.valueOf(privilege.name()))));
         return out.build();
     }
 
     public static UserInfo decode(UserProto user) {
         SortedMap<String, Privilege> privileges = new TreeMap<>();
         user.getGrantsList()
-                .forEach(
-                        grant ->
-                                privileges.put(
-                                        grant.getDatabase(),
-                                        Privilege.valueOf(grant.getPrivilege().name())));
+                .forEach(grant ->
+                        privileges.put(
+                                grant.getDatabase(),
+                                Privilege.valueOf(grant.getPrivilege().name())));
         return new UserInfo(
                 user.getName(),
                 PasswordHash.parse(user.getPassword()),

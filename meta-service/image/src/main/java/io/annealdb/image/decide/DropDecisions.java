@@ -187,11 +187,10 @@ final class DropDecisions {
                 if (!expired.isEmpty()) {
                     String why = "older than " + text(policy.duration());
                     setAside(draft, why, database, policy, expired, Optional.empty());
-                    expired.forEach(
-                            group ->
-                                    draft.add(
-                                            new MetaRecord.GroupDropped(
-                                                    database.name(), policy.name(), group.id())));
+                    expired.forEach(group ->
+                            draft.add(
+                                    new MetaRecord.GroupDropped(
+                                            database.name(), policy.name(), group.id())));
                 }
             }
         }

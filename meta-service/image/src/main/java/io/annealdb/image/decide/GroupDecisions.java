@@ -36,13 +36,12 @@ final class GroupDecisions {
         DatabaseInfo database = PolicyDecisions.databaseOf(draft.image(), asked.getDatabase());
         RetentionPolicyInfo policy =
                 database.policy(asked.getRetentionPolicy())
-                        .orElseThrow(
-                                () ->
-                                        Refusal.because(
-                                                "retention policy not found: "
-                                                        + (asked.getRetentionPolicy().isEmpty()
-                                                                ? database.defaultPolicy()
-                                                                : asked.getRetentionPolicy())));
+                        .orElseThrow(() ->
+                                Refusal.because(
+                                        "retention policy not found: "
+                                                + (asked.getRetentionPolicy().isEmpty()
+                                                        ? database.defaultPolicy()
+                                                        : asked.getRetentionPolicy())));
         Set<NodeId> living = nodes(asked.getLivingList());
         GroupLengths lengths = GroupLengths.of(draft, policy, asked.getTimesList());
         boolean withEnds =
@@ -154,15 +153,8 @@ final class GroupDecisions {
                     policy.groupAt(cut.getAt())
                             .filter(group -> group.id() == cut.getGroupId())
                             .filter(group -> group.range().start() < cut.getAt())
-                            .ifPresent(
-                                    group ->
-                                            cut(
-                                                    draft,
-                                                    database,
-                                                    policy,
-                                                    group,
-                                                    cut.getAt(),
-                                                    living));
+                            .ifPresent(group ->
+                                    cut(draft, database, policy, group, cut.getAt(), living));
                 }
             }
         }
@@ -282,10 +274,8 @@ final class GroupDecisions {
 
     private static List<Placement.Candidate> loads(ClusterImage image, List<DataNodeInfo> nodes) {
         return nodes.stream()
-                .map(
-                        node ->
-                                new Placement.Candidate(
-                                        node.id(), node.zone(), image.copiesOn(node.id())))
+                .map(node ->
+                        new Placement.Candidate(node.id(), node.zone(), image.copiesOn(node.id())))
                 .toList();
     }
 

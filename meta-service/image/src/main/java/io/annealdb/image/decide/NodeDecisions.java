@@ -77,13 +77,10 @@ final class NodeDecisions {
         DataNodeInfo node =
                 image.dataNode(new NodeId(held.getNodeId()))
                         .filter(known -> known.folderId().equals(held.getFolderId()))
-                        .orElseThrow(
-                                () ->
-                                        Refusal.because(
-                                                "Node %d is not registered with data folder %s."
-                                                        .formatted(
-                                                                held.getNodeId(),
-                                                                held.getFolderId())));
+                        .orElseThrow(() ->
+                                Refusal.because(
+                                        "Node %d is not registered with data folder %s."
+                                                .formatted(held.getNodeId(), held.getFolderId())));
         DataNodeInfo now = node.holdingBelow(Math.min(held.getBelow(), image.next().shard()));
         if (!now.equals(node)) {
             draft.add(new MetaRecord.DataNodeRegistered(now));

@@ -36,13 +36,12 @@ final class NodeRemoval {
         }
         DataNodeInfo node =
                 image.dataNode(id)
-                        .orElseThrow(
-                                () ->
-                                        Refusal.because(
-                                                "node not found: "
-                                                        + id
-                                                        + ". `anneal nodes` lists the data"
-                                                        + " nodes."));
+                        .orElseThrow(() ->
+                                Refusal.because(
+                                        "node not found: "
+                                                + id
+                                                + ". `anneal nodes` lists the data"
+                                                + " nodes."));
         if (asked.getLivingList().contains(id.value())) {
             throw Refusal.because(
                     node.name()

@@ -220,24 +220,22 @@ final class OwnerDecisions {
     /** It counts again, and stays an owner when the job ends, which then has failed. */
     private static List<Owner> leavingAgain(ShardInfo shard) {
         return shard.owners().stream()
-                .map(
-                        owner ->
-                                owner.state() == OwnerState.FILLING
-                                        ? new Owner(owner.node(), OwnerState.LEAVING)
-                                        : owner)
+                .map(owner ->
+                        owner.state() == OwnerState.FILLING
+                                ? new Owner(owner.node(), OwnerState.LEAVING)
+                                : owner)
                 .toList();
     }
 
     /** Who was to come serves; who is to go gets all that is written, and counts for nothing. */
     private static List<Owner> steppedBack(ShardInfo shard) {
         return shard.owners().stream()
-                .map(
-                        owner ->
-                                new Owner(
-                                        owner.node(),
-                                        owner.state() == OwnerState.LEAVING
-                                                ? OwnerState.FILLING
-                                                : OwnerState.SERVING))
+                .map(owner ->
+                        new Owner(
+                                owner.node(),
+                                owner.state() == OwnerState.LEAVING
+                                        ? OwnerState.FILLING
+                                        : OwnerState.SERVING))
                 .toList();
     }
 

@@ -66,11 +66,10 @@ final class PolicyDecisions {
     static void dropDatabase(DecisionDraft draft, DropDatabase asked) {
         draft.image()
                 .database(asked.getName())
-                .ifPresent(
-                        database -> {
-                            DropDecisions.setAside(draft, database);
-                            draft.add(new MetaRecord.DatabaseDropped(database.name()));
-                        });
+                .ifPresent(database -> {
+                    DropDecisions.setAside(draft, database);
+                    draft.add(new MetaRecord.DatabaseDropped(database.name()));
+                });
     }
 
     static void createPolicy(DecisionDraft draft, CreateRetentionPolicy asked) {
@@ -117,10 +116,8 @@ final class PolicyDecisions {
                 database.policies().stream()
                         .filter(policy -> policy.name().equals(spec.getName()))
                         .findFirst()
-                        .orElseThrow(
-                                () ->
-                                        Refusal.because(
-                                                "retention policy not found: " + spec.getName()));
+                        .orElseThrow(() ->
+                                Refusal.because("retention policy not found: " + spec.getName()));
         checkDuration(spec);
         long duration = spec.hasDuration() ? spec.getDuration() : old.duration();
         checkFits(

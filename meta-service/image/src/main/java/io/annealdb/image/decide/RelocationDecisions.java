@@ -154,23 +154,21 @@ public final class RelocationDecisions {
 
     private static List<Copies> copies(List<ShardPlace> places) {
         return places.stream()
-                .map(
-                        place ->
-                                new Copies(
-                                        place.shard().id(),
-                                        place.shard().ownerNodes(),
-                                        place.policy().replication()))
+                .map(place ->
+                        new Copies(
+                                place.shard().id(),
+                                place.shard().ownerNodes(),
+                                place.policy().replication()))
                 .toList();
     }
 
     private static DataNodeInfo nodeOf(ClusterImage image, int id) {
         return image.dataNode(new NodeId(id))
-                .orElseThrow(
-                        () ->
-                                Refusal.because(
-                                        "node not found: "
-                                                + id
-                                                + ". `anneal nodes` lists the data nodes."));
+                .orElseThrow(() ->
+                        Refusal.because(
+                                "node not found: "
+                                        + id
+                                        + ". `anneal nodes` lists the data nodes."));
     }
 
     private static String name(ClusterImage image, NodeId node) {

@@ -85,10 +85,8 @@ final class RepairDecisions {
     static boolean isRepeated(DecisionDraft draft, long seed) {
         Optional<RepairJob> made =
                 draft.image().repairs().stream()
-                        .filter(
-                                job ->
-                                        job.created().equals(draft.now())
-                                                && job.order().seed() == seed)
+                        .filter(job ->
+                                job.created().equals(draft.now()) && job.order().seed() == seed)
                         .findFirst();
         made.ifPresent(job -> draft.reply().setRepairId(job.id()));
         return made.isPresent();
@@ -236,22 +234,18 @@ final class RepairDecisions {
             return List.of(place);
         }
         return image.shards().stream()
-                .filter(
-                        place ->
-                                asked.getDatabase().isEmpty()
-                                        ? !place.database().name().equals("_internal")
-                                        : place.database().name().equals(asked.getDatabase()))
+                .filter(place ->
+                        asked.getDatabase().isEmpty()
+                                ? !place.database().name().equals("_internal")
+                                : place.database().name().equals(asked.getDatabase()))
                 .toList();
     }
 
     static ShardPlace shardOf(ClusterImage image, long id) {
         return image.shard(new ShardId(id))
-                .orElseThrow(
-                        () ->
-                                Refusal.because(
-                                        "shard not found: "
-                                                + id
-                                                + ". `anneal shards` lists them."));
+                .orElseThrow(() ->
+                        Refusal.because(
+                                "shard not found: " + id + ". `anneal shards` lists them."));
     }
 
     /** A job puts owners back as it ends, so they change in no other while it names the shard. */
@@ -375,13 +369,12 @@ final class RepairDecisions {
     private static void refuseIfOver(RepairJob job, ShardRepair shard) {
         ShardRepair before =
                 job.shard(shard.shard())
-                        .orElseThrow(
-                                () ->
-                                        Refusal.because(
-                                                job.name()
-                                                        + " does not concern shard "
-                                                        + shard.shard()
-                                                        + "."));
+                        .orElseThrow(() ->
+                                Refusal.because(
+                                        job.name()
+                                                + " does not concern shard "
+                                                + shard.shard()
+                                                + "."));
         boolean closing = job.state() == JobState.CANCELLED && !before.finished();
         if (job.state().ended() && !closing) {
             throw Refusal.because(job.name() + " is " + lower(job.state()) + ".");
@@ -405,12 +398,11 @@ final class RepairDecisions {
 
     private static RepairJob jobOf(ClusterImage image, long id) {
         return image.repair(id)
-                .orElseThrow(
-                        () ->
-                                Refusal.because(
-                                        "repair not found: r-"
-                                                + id
-                                                + ". `anneal repair list` shows the jobs."));
+                .orElseThrow(() ->
+                        Refusal.because(
+                                "repair not found: r-"
+                                        + id
+                                        + ". `anneal repair list` shows the jobs."));
     }
 
     static void configure(DecisionDraft draft, SetRepairConfig asked) {

@@ -37,14 +37,13 @@ final class UndropDecisions {
                 image.dropped().stream()
                         .filter(each -> each.id() == asked.getId())
                         .findFirst()
-                        .orElseThrow(
-                                () ->
-                                        Refusal.because(
-                                                "d-"
-                                                        + asked.getId()
-                                                        + " cannot be brought back: it is back, or"
-                                                        + " its time is over. `anneal dropped`"
-                                                        + " lists what can."));
+                        .orElseThrow(() ->
+                                Refusal.because(
+                                        "d-"
+                                                + asked.getId()
+                                                + " cannot be brought back: it is back, or"
+                                                + " its time is over. `anneal dropped`"
+                                                + " lists what can."));
         String as = asked.getAs();
         if (!as.isEmpty()) {
             PolicyDecisions.checkName(as);
@@ -129,11 +128,10 @@ final class UndropDecisions {
         }
         return database.with(
                 database.policies().stream()
-                        .map(
-                                policy ->
-                                        policy.name().equals(old.name())
-                                                ? into(draft, policy, dropped)
-                                                : policy)
+                        .map(policy ->
+                                policy.name().equals(old.name())
+                                        ? into(draft, policy, dropped)
+                                        : policy)
                         .toList());
     }
 
@@ -224,13 +222,12 @@ final class UndropDecisions {
         DatabaseInfo old = dropped.remains();
         return image.database(old.id())
                 .or(() -> image.database(old.name()))
-                .orElseThrow(
-                        () ->
-                                Refusal.because(
-                                        "Database "
-                                                + old.name()
-                                                + " is not there any more. Bring it back first:"
-                                                + " `anneal dropped` lists it. Or make it anew."));
+                .orElseThrow(() ->
+                        Refusal.because(
+                                "Database "
+                                        + old.name()
+                                        + " is not there any more. Bring it back first:"
+                                        + " `anneal dropped` lists it. Or make it anew."));
     }
 
     private static boolean has(DatabaseInfo database, String policy) {
@@ -250,14 +247,13 @@ final class UndropDecisions {
             DroppedInfo dropped, String database, String as) {
         boolean policyRenamed = dropped.kind() == DroppedInfo.Kind.POLICY && !as.isEmpty();
         return dropped.subscriptions().stream()
-                .map(
-                        each ->
-                                new SubscriptionInfo(
-                                        database,
-                                        policyRenamed ? as : each.policy(),
-                                        each.name(),
-                                        each.all(),
-                                        each.destinations()))
+                .map(each ->
+                        new SubscriptionInfo(
+                                database,
+                                policyRenamed ? as : each.policy(),
+                                each.name(),
+                                each.all(),
+                                each.destinations()))
                 .toList();
     }
 
@@ -269,11 +265,10 @@ final class UndropDecisions {
                         .flatMap(group -> group.shards().stream())
                         .collect(Collectors.toMap(ShardInfo::id, Function.identity()));
         return dropped.certificates().stream()
-                .map(
-                        each ->
-                                Optional.ofNullable(now.get(each.shard()))
-                                        .filter(s -> each.ownerEpoch() == s.ownerEpoch() - 1)
-                                        .map(s -> each.ofEpoch(s.ownerEpoch())))
+                .map(each ->
+                        Optional.ofNullable(now.get(each.shard()))
+                                .filter(s -> each.ownerEpoch() == s.ownerEpoch() - 1)
+                                .map(s -> each.ofEpoch(s.ownerEpoch())))
                 .flatMap(Optional::stream)
                 .toList();
     }

@@ -28,13 +28,12 @@ public final class HistoryCodec {
     public static History decode(HistoryProto proto) {
         return new History(
                 proto.getRecoveriesList().stream()
-                        .map(
-                                each ->
-                                        new Recovery(
-                                                each.getId(),
-                                                each.getReplacedCluster(),
-                                                each.getUnknownFrom(),
-                                                each.getUnknownTo()))
+                        .map(each ->
+                                new Recovery(
+                                        each.getId(),
+                                        each.getReplacedCluster(),
+                                        each.getUnknownFrom(),
+                                        each.getUnknownTo()))
                         .toList(),
                 proto.getReignsList().stream()
                         .map(each -> new Reign(each.getId(), each.getBegan()))

@@ -90,9 +90,8 @@ public final class Relocation {
             List<NodeId> owners = copies.owners();
             owners.stream()
                     .filter(from::contains)
-                    .filter(
-                            owner ->
-                                    staying(without(owners, owner)) >= Math.max(1, copies.wanted()))
+                    .filter(owner ->
+                            staying(without(owners, owner)) >= Math.max(1, copies.wanted()))
                     .max(
                             Comparator.comparing((NodeId owner) -> shared(owners, owner))
                                     .thenComparing(full::contains)
@@ -140,10 +139,8 @@ public final class Relocation {
         // The newest first: where writes go counts more than what rests.
         for (Copies copies : unplanned()) {
             copies.owners()
-                    .forEach(
-                            owner ->
-                                    held.computeIfAbsent(owner, id -> new ArrayList<>())
-                                            .add(copies));
+                    .forEach(owner ->
+                            held.computeIfAbsent(owner, id -> new ArrayList<>()).add(copies));
         }
         held.values().forEach(Collections::reverse);
         // What one node could not give to another, it cannot later either.

@@ -220,11 +220,8 @@ class DropDecisionsTest {
 
         assertThat(cluster.image.shards())
                 .hasSize(3)
-                .allMatch(
-                        place ->
-                                cluster.image
-                                        .dataNode(place.shard().ownerNodes().get(0))
-                                        .isPresent());
+                .allMatch(place ->
+                        cluster.image.dataNode(place.shard().ownerNodes().get(0)).isPresent());
     }
 
     @Test

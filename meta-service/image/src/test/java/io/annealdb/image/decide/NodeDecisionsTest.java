@@ -37,12 +37,11 @@ class NodeDecisionsTest {
                 .setZone("z");
         cluster.run(moved);
         assertThat(cluster.image.dataNode("data-1").orElseThrow())
-                .satisfies(
-                        node -> {
-                            assertThat(node.rpcAddress()).isEqualTo("elsewhere:1");
-                            assertThat(node.gossipAddress()).isEqualTo("elsewhere:2");
-                            assertThat(node.zone()).isEqualTo("z");
-                        });
+                .satisfies(node -> {
+                    assertThat(node.rpcAddress()).isEqualTo("elsewhere:1");
+                    assertThat(node.gossipAddress()).isEqualTo("elsewhere:2");
+                    assertThat(node.zone()).isEqualTo("z");
+                });
     }
 
     private static MetaCommand.Builder registerIn(String zone, String folder) {

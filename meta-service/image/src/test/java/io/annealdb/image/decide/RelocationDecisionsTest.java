@@ -44,11 +44,10 @@ class RelocationDecisionsTest {
 
     private List<String> owners() {
         return cluster.image.shards().stream()
-                .map(
-                        place ->
-                                place.shard().owners().stream()
-                                        .map(RelocationDecisionsTest::text)
-                                        .collect(Collectors.joining(" ")))
+                .map(place ->
+                        place.shard().owners().stream()
+                                .map(RelocationDecisionsTest::text)
+                                .collect(Collectors.joining(" ")))
                 .toList();
     }
 

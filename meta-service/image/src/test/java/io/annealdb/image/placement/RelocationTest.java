@@ -33,12 +33,11 @@ class RelocationTest {
             owners.stream().flatMap(List::stream).forEach(n -> load.merge(n, 1, Integer::sum));
             List<Candidate> candidates =
                     nodes().stream()
-                            .map(
-                                    node ->
-                                            new Candidate(
-                                                    node,
-                                                    zones.get(node.value() - 1),
-                                                    load.getOrDefault(node.value(), 0)))
+                            .map(node ->
+                                    new Candidate(
+                                            node,
+                                            zones.get(node.value() - 1),
+                                            load.getOrDefault(node.value(), 0)))
                             .toList();
             List<Copies> shards = new ArrayList<>();
             for (List<Integer> each : owners) {
@@ -74,26 +73,24 @@ class RelocationTest {
         /** How many copies share a zone with another one of their shard. */
         long crowded() {
             return owners.stream()
-                    .mapToLong(
-                            each ->
-                                    each.size()
-                                            - each.stream()
-                                                    .map(node -> zones.get(node - 1))
-                                                    .distinct()
-                                                    .count())
+                    .mapToLong(each ->
+                            each.size()
+                                    - each.stream()
+                                            .map(node -> zones.get(node - 1))
+                                            .distinct()
+                                            .count())
                     .sum();
         }
     }
 
     private static String text(Collection<Move> moves) {
         return moves.stream()
-                .map(
-                        move ->
-                                "%s: %s→%s"
-                                        .formatted(
-                                                move.shard(),
-                                                move.from().map(NodeId::toString).orElse(""),
-                                                move.to().orElseThrow()))
+                .map(move ->
+                        "%s: %s→%s"
+                                .formatted(
+                                        move.shard(),
+                                        move.from().map(NodeId::toString).orElse(""),
+                                        move.to().orElseThrow()))
                 .collect(Collectors.joining(", "));
     }
 
@@ -154,13 +151,12 @@ class RelocationTest {
                             .toList();
             List<List<Integer>> owners =
                     IntStream.range(0, random.nextInt(60))
-                            .mapToObj(
-                                    shard ->
-                                            random.ints(1, nodes + 1)
-                                                    .distinct()
-                                                    .limit(copies)
-                                                    .boxed()
-                                                    .toList())
+                            .mapToObj(shard ->
+                                    random.ints(1, nodes + 1)
+                                            .distinct()
+                                            .limit(copies)
+                                            .boxed()
+                                            .toList())
                             .toList();
             Scene scene = new Scene(zones, owners, copies);
             List<Move> moves = scene.relocation(Set.of()).balance();

@@ -92,12 +92,11 @@ public final class AgreedTime implements Closeable {
     /** A meta node of a release that sends no time says 0. */
     void received(Map<String, PeerReply> replies) {
         Map<String, Long> clocks = new HashMap<>();
-        replies.forEach(
-                (name, reply) -> {
-                    if (reply.getNow() > 0) {
-                        clocks.put(name, reply.getNow());
-                    }
-                });
+        replies.forEach((name, reply) -> {
+            if (reply.getNow() > 0) {
+                clocks.put(name, reply.getNow());
+            }
+        });
         answers = new Answers(clocks, clock.millis());
         silent.asked(peers.names(), replies.keySet());
     }

@@ -119,24 +119,22 @@ public final class LeaderDuties implements Leadership.Listener, Closeable {
     }
 
     private void takeOffice() {
-        attempt(
-                () -> {
-                    if (log.image().clusterId().isEmpty() && peersHaveACluster()) {
-                        return;
-                    }
-                    propose(
-                            command()
-                                    .setInitCluster(
-                                            InitCluster.newBuilder()
-                                                    .setClusterId(drawClusterId())
-                                                    .setHashKeyLow(random.nextLong())
-                                                    .setHashKeyHigh(random.nextLong())
-                                                    .setDefaultReplication(defaultReplication)
-                                                    .setRepairConfig(
-                                                            RepairCodec.encode(antiEntropy))));
-                    registerFounders();
-                    raiseRules();
-                });
+        attempt(() -> {
+            if (log.image().clusterId().isEmpty() && peersHaveACluster()) {
+                return;
+            }
+            propose(
+                    command()
+                            .setInitCluster(
+                                    InitCluster.newBuilder()
+                                            .setClusterId(drawClusterId())
+                                            .setHashKeyLow(random.nextLong())
+                                            .setHashKeyHigh(random.nextLong())
+                                            .setDefaultReplication(defaultReplication)
+                                            .setRepairConfig(RepairCodec.encode(antiEntropy))));
+            registerFounders();
+            raiseRules();
+        });
     }
 
     /** Nodes with new folders may have reached no member of the cluster when they started. */
@@ -145,16 +143,15 @@ public final class LeaderDuties implements Leadership.Listener, Closeable {
                 peers.ask().values().stream()
                         .filter(peer -> !peer.getClusterId().isEmpty())
                         .findFirst();
-        member.ifPresent(
-                peer ->
-                        LOG.error(
-                                "{} is of cluster {} already: no other one is founded beside it. {}",
-                                peer.getName(),
-                                peer.getClusterId(),
-                                members.isOfAnotherGroup(peer)
-                                        ? "Start this meta node again, and add it: anneal meta add."
-                                        : "Start all meta nodes on empty folders, and run: anneal"
-                                                + " meta recover."));
+        member.ifPresent(peer ->
+                LOG.error(
+                        "{} is of cluster {} already: no other one is founded beside it. {}",
+                        peer.getName(),
+                        peer.getClusterId(),
+                        members.isOfAnotherGroup(peer)
+                                ? "Start this meta node again, and add it: anneal meta add."
+                                : "Start all meta nodes on empty folders, and run: anneal"
+                                        + " meta recover."));
         return member.isPresent();
     }
 
@@ -204,20 +201,19 @@ public final class LeaderDuties implements Leadership.Listener, Closeable {
             return;
         }
         ticks.incrementAndGet();
-        attempt(
-                () -> {
-                    raiseRules();
-                    members.tidy();
-                    dropExpired();
-                    propose(
-                            command()
-                                    .setCreateNextGroups(
-                                            CreateNextGroups.newBuilder()
-                                                    .setAhead(groupsAhead.toNanos())
-                                                    .addAllLiving(
-                                                            liveness.forNewShards(
-                                                                    log.image(), List.of()))));
-                });
+        attempt(() -> {
+            raiseRules();
+            members.tidy();
+            dropExpired();
+            propose(
+                    command()
+                            .setCreateNextGroups(
+                                    CreateNextGroups.newBuilder()
+                                            .setAhead(groupsAhead.toNanos())
+                                            .addAllLiving(
+                                                    liveness.forNewShards(
+                                                            log.image(), List.of()))));
+        });
     }
 
     /** Nothing is old before a majority of all nodes says so, whatever this node's clock does. */

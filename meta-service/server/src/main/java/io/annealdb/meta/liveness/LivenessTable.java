@@ -179,17 +179,16 @@ public final class LivenessTable {
     public List<NodeQueuesProto> queues(ClusterImage image) {
         return image.dataNodes().stream()
                 .map(DataNodeInfo::id)
-                .map(
-                        node -> {
-                            HeartbeatRequest last = lastRequest(node);
-                            return NodeQueuesProto.newBuilder()
-                                    .setNodeId(node.value())
-                                    .addAllHints(last.getHintsList())
-                                    .addAllDebts(last.getDebtsList())
-                                    .addAllTroubled(last.getTroubledList())
-                                    .addAllSuspected(last.getSuspectedList())
-                                    .build();
-                        })
+                .map(node -> {
+                    HeartbeatRequest last = lastRequest(node);
+                    return NodeQueuesProto.newBuilder()
+                            .setNodeId(node.value())
+                            .addAllHints(last.getHintsList())
+                            .addAllDebts(last.getDebtsList())
+                            .addAllTroubled(last.getTroubledList())
+                            .addAllSuspected(last.getSuspectedList())
+                            .build();
+                })
                 .toList();
     }
 
@@ -197,13 +196,12 @@ public final class LivenessTable {
     public List<LostHintsProto> hintsAt(NodeId node) {
         return lastRequest(node).getHintsList().stream()
                 .filter(queue -> queue.getBytes() > 0)
-                .map(
-                        queue ->
-                                LostHintsProto.newBuilder()
-                                        .setForNode(queue.getForNode())
-                                        .setBytes(queue.getBytes())
-                                        .setPoints(queue.getPoints())
-                                        .build())
+                .map(queue ->
+                        LostHintsProto.newBuilder()
+                                .setForNode(queue.getForNode())
+                                .setBytes(queue.getBytes())
+                                .setPoints(queue.getPoints())
+                                .build())
                 .toList();
     }
 

@@ -119,18 +119,17 @@ final class RaftNegotiator implements ProtocolNegotiator {
                 ChannelHandlerContext beneath = context.pipeline().context(handshake);
                 handshake
                         .handshakeFuture()
-                        .addListener(
-                                done -> {
-                                    newcomers.left(context.channel());
-                                    if (done.isSuccess()) {
-                                        tls.opened(
-                                                handshake.engine().getSession(),
-                                                channel::isOpen,
-                                                beneath::close);
-                                    } else {
-                                        refusals.refused(who, done.cause());
-                                    }
-                                });
+                        .addListener(done -> {
+                            newcomers.left(context.channel());
+                            if (done.isSuccess()) {
+                                tls.opened(
+                                        handshake.engine().getSession(),
+                                        channel::isOpen,
+                                        beneath::close);
+                            } else {
+                                refusals.refused(who, done.cause());
+                            }
+                        });
                 context.pipeline().remove(this);
             } else if (tls.mode() == TlsMode.ONLY) {
                 refuse(context);

@@ -95,16 +95,15 @@ public final class MemberChanges {
                 log.image().metaNodes().stream()
                         .collect(Collectors.toMap(MetaNodeInfo::name, node -> node));
         return log.members().stream()
-                .map(
-                        member ->
-                                MetaNodeProto.newBuilder()
-                                        .setName(member.name())
-                                        .setRaftAddress(member.address())
-                                        .setOperatorAddress(
-                                                known.containsKey(member.name())
-                                                        ? known.get(member.name()).operatorAddress()
-                                                        : "")
-                                        .build())
+                .map(member ->
+                        MetaNodeProto.newBuilder()
+                                .setName(member.name())
+                                .setRaftAddress(member.address())
+                                .setOperatorAddress(
+                                        known.containsKey(member.name())
+                                                ? known.get(member.name()).operatorAddress()
+                                                : "")
+                                .build())
                 .toList();
     }
 
@@ -112,11 +111,10 @@ public final class MemberChanges {
         List<Member> now = log.members();
         PeerReply node =
                 peers.ask(address)
-                        .orElseThrow(
-                                () ->
-                                        new Refused(
-                                                "No meta node answers at %s. Start it there, with [meta] peers naming itself and one of %s."
-                                                        .formatted(address, names(now))));
+                        .orElseThrow(() ->
+                                new Refused(
+                                        "No meta node answers at %s. Start it there, with [meta] peers naming itself and one of %s."
+                                                .formatted(address, names(now))));
         check(node, address, now);
         Member added = new Member(node.getName(), node.getRaftAddress());
         List<Member> next =
@@ -171,10 +169,8 @@ public final class MemberChanges {
         if (former.isPresent()
                 && peers.ask(former.get())
                         .filter(other -> other.getName().equals(node.getName()))
-                        .filter(
-                                other ->
-                                        !other.getOperatorAddress()
-                                                .equals(node.getOperatorAddress()))
+                        .filter(other ->
+                                !other.getOperatorAddress().equals(node.getOperatorAddress()))
                         .isPresent()) {
             throw new Refused(
                     "There is a meta node %s already, at %s. Give the one at %s another name."
@@ -217,11 +213,10 @@ public final class MemberChanges {
         Map<String, PeerReply> answers = peers.ask();
         List<Member> silent =
                 next.stream()
-                        .filter(
-                                member ->
-                                        !member.name().equals(self)
-                                                && !member.name().equals(answered)
-                                                && !answers.containsKey(member.name()))
+                        .filter(member ->
+                                !member.name().equals(self)
+                                        && !member.name().equals(answered)
+                                        && !answers.containsKey(member.name()))
                         .toList();
         if (2 * (next.size() - silent.size()) <= next.size()) {
             throw new Refused(

@@ -52,9 +52,8 @@ public final class MetaPeers {
         Map<String, Future<PeerReply>> calls = new LinkedHashMap<>();
         addresses
                 .get()
-                .forEach(
-                        (name, address) ->
-                                calls.put(name, call(channels.atMeta(name, address), atMost)));
+                .forEach((name, address) ->
+                        calls.put(name, call(channels.atMeta(name, address), atMost)));
         Map<String, PeerReply> answers = new LinkedHashMap<>();
         calls.forEach(
                 (name, call) -> answer(call, name).ifPresent(reply -> answers.put(name, reply)));

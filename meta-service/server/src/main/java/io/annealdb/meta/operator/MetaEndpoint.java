@@ -323,12 +323,11 @@ public final class MetaEndpoint extends MetaGrpc.MetaImplBase {
     /** Only the leader compares owners. */
     private List<ShardPromiseProto> differing() {
         return promises.ofShards().entrySet().stream()
-                .map(
-                        entry ->
-                                ShardPromiseProto.newBuilder()
-                                        .setShardId(entry.getKey().value())
-                                        .setEqualBy(entry.getValue().toEpochMilli())
-                                        .build())
+                .map(entry ->
+                        ShardPromiseProto.newBuilder()
+                                .setShardId(entry.getKey().value())
+                                .setEqualBy(entry.getValue().toEpochMilli())
+                                .build())
                 .toList();
     }
 
@@ -360,11 +359,10 @@ public final class MetaEndpoint extends MetaGrpc.MetaImplBase {
         RepairJob job =
                 log.image()
                         .repair(id)
-                        .orElseThrow(
-                                () ->
-                                        Status.NOT_FOUND
-                                                .withDescription("repair not found: r-" + id)
-                                                .asRuntimeException());
+                        .orElseThrow(() ->
+                                Status.NOT_FOUND
+                                        .withDescription("repair not found: r-" + id)
+                                        .asRuntimeException());
         return RepairReply.newBuilder()
                 .setJob(RepairCodec.encode(withLiveProgress.apply(job)))
                 .build();

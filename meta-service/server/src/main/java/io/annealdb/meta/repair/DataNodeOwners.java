@@ -363,10 +363,8 @@ final class DataNodeOwners implements Owners {
         return image.get()
                 .dataNode(node)
                 .map(known -> channels.to(node, known.rpcAddress()))
-                .orElseThrow(
-                        () ->
-                                new OwnerUnavailableException(
-                                        node, "node " + node + " is not registered"));
+                .orElseThrow(() ->
+                        new OwnerUnavailableException(node, "node " + node + " is not registered"));
     }
 
     private OwnerUnavailableException away(NodeId node, Status status, Throwable cause) {

@@ -25,13 +25,12 @@ public record ImageOwners(Supplier<ClusterImage> image, ClosedStamps closed)
         return image.get()
                 .shard(shard)
                 .map(ShardPlace::shard)
-                .map(
-                        known ->
-                                new OwnerSet(
-                                        known.ownerEpoch(),
-                                        known.ownerNodes(),
-                                        ownersThatAre(OwnerState.FILLING, known),
-                                        ownersThatAre(OwnerState.LEAVING, known)));
+                .map(known ->
+                        new OwnerSet(
+                                known.ownerEpoch(),
+                                known.ownerNodes(),
+                                ownersThatAre(OwnerState.FILLING, known),
+                                ownersThatAre(OwnerState.LEAVING, known)));
     }
 
     private static Set<NodeId> ownersThatAre(OwnerState state, ShardInfo shard) {

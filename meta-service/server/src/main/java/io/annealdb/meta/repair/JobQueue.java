@@ -35,13 +35,12 @@ record JobQueue(int operatorsMax, int backgroundMax) {
                 .sorted(
                         Comparator.comparing((RepairJob job) -> job.order().kind())
                                 .thenComparing(RepairJob::id))
-                .forEach(
-                        job -> {
-                            if (hasPlace(job, busy) && busy.stream().noneMatch(o -> meet(o, job))) {
-                                busy.add(job);
-                                startable.add(job);
-                            }
-                        });
+                .forEach(job -> {
+                    if (hasPlace(job, busy) && busy.stream().noneMatch(o -> meet(o, job))) {
+                        busy.add(job);
+                        startable.add(job);
+                    }
+                });
         return startable;
     }
 

@@ -148,12 +148,11 @@ public final class LeaderWatch implements ClusterWatch {
                     node.getHintsList().stream()
                             .filter(queue -> queue.getBytes() > 0)
                             .filter(queue -> queue.getForNode() > 0) // 0: no group, so no owner yet
-                            .forEach(
-                                    queue ->
-                                            hintBytes.merge(
-                                                    new NodeId(queue.getForNode()),
-                                                    queue.getBytes(),
-                                                    Long::sum));
+                            .forEach(queue ->
+                                    hintBytes.merge(
+                                            new NodeId(queue.getForNode()),
+                                            queue.getBytes(),
+                                            Long::sum));
                     node.getSuspectedList().forEach(id -> suspected.add(new ShardId(id)));
                 }
             }

@@ -149,15 +149,14 @@ class RaftLogIT {
         Path away = files.resolveSibling("away");
         Files.move(files, away);
         await().atMost(PATIENCE)
-                .until(
-                        () -> {
-                            try {
-                                any().propose(createDatabase("refused"));
-                                return false;
-                            } catch (NoLeaderException e) {
-                                return any().trouble().isPresent();
-                            }
-                        });
+                .until(() -> {
+                    try {
+                        any().propose(createDatabase("refused"));
+                        return false;
+                    } catch (NoLeaderException e) {
+                        return any().trouble().isPresent();
+                    }
+                });
         assertThat(any().image().databases()).hasSizeGreaterThanOrEqualTo(3);
         Files.move(away, files);
         await().atMost(PATIENCE)
@@ -192,11 +191,10 @@ class RaftLogIT {
         found(1);
         create(0, 110);
         await().atMost(PATIENCE)
-                .untilAsserted(
-                        () -> {
-                            assertThat(files("m1", SNAPSHOT)).hasSizeBetween(2, 4);
-                            assertThat(files("m1", "log_0-\\d+")).isEmpty(); // it is cut off
-                        });
+                .untilAsserted(() -> {
+                    assertThat(files("m1", SNAPSHOT)).hasSizeBetween(2, 4);
+                    assertThat(files("m1", "log_0-\\d+")).isEmpty(); // it is cut off
+                });
         close("m1");
         RaftLog log = open("m1");
         assertThat(log.readLinearizable().databases()).hasSize(110);

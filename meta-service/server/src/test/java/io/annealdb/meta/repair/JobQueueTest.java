@@ -75,13 +75,12 @@ class JobQueueTest {
         assertThat(
                         startable(
                                 Arrays.stream(JobState.values())
-                                        .map(
-                                                state ->
-                                                        job(
-                                                                state.ordinal() + 1,
-                                                                RepairKind.OPERATOR,
-                                                                state,
-                                                                state.ordinal() + 1))
+                                        .map(state ->
+                                                job(
+                                                        state.ordinal() + 1,
+                                                        RepairKind.OPERATOR,
+                                                        state,
+                                                        state.ordinal() + 1))
                                         .toList()))
                 .containsExactly(1L, 2L); // queued, and running without a thread: a new leader
     }

@@ -62,12 +62,11 @@ public final class CsvAnswer implements AnswerFormat {
             out.put('\n');
         }
         StringJoiner text = new StringJoiner(",");
-        tags.forEach(
-                (key, value) -> {
-                    if (!value.isEmpty()) {
-                        text.add(escaped(key) + '=' + escaped(value));
-                    }
-                });
+        tags.forEach((key, value) -> {
+            if (!value.isEmpty()) {
+                text.add(escaped(key) + '=' + escaped(value));
+            }
+        });
         nameAndTags =
                 (quoted(name == null ? "" : name) + ',' + quoted(text.toString()))
                         .getBytes(StandardCharsets.UTF_8);

@@ -91,11 +91,10 @@ public final class JsonAnswer implements AnswerFormat {
         if (!tags.isEmpty()) {
             json.name("tags");
             json.begin('{');
-            tags.forEach(
-                    (key, value) -> {
-                        json.name(key);
-                        json.string(value);
-                    });
+            tags.forEach((key, value) -> {
+                json.name(key);
+                json.string(value);
+            });
             json.end();
         }
         json.name("columns");

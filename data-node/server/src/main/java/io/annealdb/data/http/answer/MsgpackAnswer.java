@@ -80,11 +80,10 @@ public final class MsgpackAnswer implements AnswerFormat {
             pack.addEntry(seriesMap);
             pack.string("tags");
             pack.map(tags.size());
-            tags.forEach(
-                    (key, value) -> {
-                        pack.string(key);
-                        pack.string(value);
-                    });
+            tags.forEach((key, value) -> {
+                pack.string(key);
+                pack.string(value);
+            });
         }
         pack.addEntry(seriesMap);
         pack.string("columns");

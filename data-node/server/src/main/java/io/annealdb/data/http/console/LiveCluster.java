@@ -128,15 +128,14 @@ public final class LiveCluster implements ClusterReports {
 
     private <A> CompletableFuture<Optional<A>> asked(String whom, Callable<A> question) {
         CompletableFuture<Optional<A>> answer = new CompletableFuture<>();
-        threads.execute(
-                () -> {
-                    try {
-                        answer.complete(Optional.of(question.call()));
-                    } catch (Exception e) {
-                        LOG.debug("the console goes on without {}", whom, e);
-                        answer.complete(Optional.empty());
-                    }
-                });
+        threads.execute(() -> {
+            try {
+                answer.complete(Optional.of(question.call()));
+            } catch (Exception e) {
+                LOG.debug("the console goes on without {}", whom, e);
+                answer.complete(Optional.empty());
+            }
+        });
         return answer.completeOnTimeout(
                 Optional.empty(), ANSWER_MAX.toMillis(), TimeUnit.MILLISECONDS);
     }

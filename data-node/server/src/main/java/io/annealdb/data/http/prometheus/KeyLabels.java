@@ -78,12 +78,11 @@ final class KeyLabels {
         Map<byte[], byte[]> labels = new TreeMap<>(Arrays::compareUnsigned);
         labels.put(METRIC, utf8(series.measurement()));
         series.tags()
-                .forEach(
-                        (name, value) -> {
-                            if (!value.isEmpty()) {
-                                labels.put(utf8(name), utf8(value));
-                            }
-                        });
+                .forEach((name, value) -> {
+                    if (!value.isEmpty()) {
+                        labels.put(utf8(name), utf8(value));
+                    }
+                });
         labels.forEach((name, value) -> put(name, 0, name.length, value, 0, value.length));
     }
 

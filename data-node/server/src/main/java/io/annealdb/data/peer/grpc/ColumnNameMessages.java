@@ -26,12 +26,8 @@ final class ColumnNameMessages {
     private ColumnNameMessages() {}
 
     static void encodeTags(SortedMap<String, SortedSet<String>> all, NamesReply.Builder out) {
-        all.forEach(
-                (measurement, tags) ->
-                        out.addTags(
-                                TagNames.newBuilder()
-                                        .setMeasurement(measurement)
-                                        .addAllNames(tags)));
+        all.forEach((measurement, tags) ->
+                out.addTags(TagNames.newBuilder().setMeasurement(measurement).addAllNames(tags)));
     }
 
     static SortedMap<String, SortedSet<String>> tags(NamesReply reply) {
@@ -80,13 +76,12 @@ final class ColumnNameMessages {
 
     static List<FieldTypes> encode(Map<String, Set<FieldType>> fields) {
         List<FieldTypes> out = new ArrayList<>();
-        fields.forEach(
-                (name, types) ->
-                        out.add(
-                                FieldTypes.newBuilder()
-                                        .setName(name)
-                                        .addAllTypeCodes(Each.map(types, FieldType::code))
-                                        .build()));
+        fields.forEach((name, types) ->
+                out.add(
+                        FieldTypes.newBuilder()
+                                .setName(name)
+                                .addAllTypeCodes(Each.map(types, FieldType::code))
+                                .build()));
         return out;
     }
 

@@ -385,15 +385,14 @@ public final class DataNodeService extends DataNodeGrpc.DataNodeImplBase {
     public void verify(VerifyRequest request, StreamObserver<VerifyReply> out) {
         ServerCallStreamObserver<VerifyReply> call = (ServerCallStreamObserver<VerifyReply>) out;
         call.setOnCancelHandler(() -> {}); // else onNext throws once it is cancelled
-        streams.execute(
-                () ->
-                        answer(
-                                out,
-                                () ->
-                                        RepairMessages.encode(
-                                                node.verify(
-                                                        new ShardId(request.getShardId()),
-                                                        call::isCancelled))));
+        streams.execute(() ->
+                answer(
+                        out,
+                        () ->
+                                RepairMessages.encode(
+                                        node.verify(
+                                                new ShardId(request.getShardId()),
+                                                call::isCancelled))));
     }
 
     @Override

@@ -20,14 +20,11 @@ final class GossipMessages {
     static WhisperProto encode(Whisper whisper) {
         WhisperProto.Builder out = WhisperProto.newBuilder();
         whisper.rumours()
-                .forEach(
-                        rumour ->
-                                out.addRumours(
-                                        subject(rumour.subject())
-                                                .setVersion(rumour.version())
-                                                .setBody(
-                                                        UnsafeByteOperations.unsafeWrap(
-                                                                rumour.body()))));
+                .forEach(rumour ->
+                        out.addRumours(
+                                subject(rumour.subject())
+                                        .setVersion(rumour.version())
+                                        .setBody(UnsafeByteOperations.unsafeWrap(rumour.body()))));
         whisper.known()
                 .forEach((subject, version) -> out.addKnown(subject(subject).setVersion(version)));
         whisper.wanted().forEach(subject -> out.addWanted(subject(subject)));
@@ -44,12 +41,11 @@ final class GossipMessages {
     static Whisper decode(WhisperProto whisper) {
         return new Whisper(
                 known(whisper.getRumoursList())
-                        .map(
-                                rumour ->
-                                        new Rumour(
-                                                subject(rumour),
-                                                rumour.getVersion(),
-                                                rumour.getBody().toByteArray()))
+                        .map(rumour ->
+                                new Rumour(
+                                        subject(rumour),
+                                        rumour.getVersion(),
+                                        rumour.getBody().toByteArray()))
                         .toList(),
                 known(whisper.getKnownList())
                         .collect(

@@ -83,11 +83,10 @@ final class PageMessages {
             out.setAfterSeries(UnsafeByteOperations.unsafeWrap(after.bytes()));
         }
         question.groups()
-                .ifPresent(
-                        groups ->
-                                out.getFirstGroupsBuilder()
-                                        .addAllTags(groups.tags())
-                                        .setCount(groups.count()));
+                .ifPresent(groups ->
+                        out.getFirstGroupsBuilder()
+                                .addAllTags(groups.tags())
+                                .setCount(groups.count()));
     }
 
     static NameQuestion.Series series(NamesRequest request) {

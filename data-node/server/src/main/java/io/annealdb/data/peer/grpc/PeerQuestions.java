@@ -214,12 +214,11 @@ final class PeerQuestions {
     /** Has a connection for short calls at hand: opens one, or keeps one from going idle. */
     void keepConnected() {
         send(List.of(), new ColumnQuestion.Fields(""))
-                .ifPresent(
-                        sent -> {
-                            try (sent) {
-                                sent.receive(new OneAnswer<>());
-                            }
-                        });
+                .ifPresent(sent -> {
+                    try (sent) {
+                        sent.receive(new OneAnswer<>());
+                    }
+                });
     }
 
     <A> Optional<Sent<A>> send(List<ShardId> shards, Question<A> question) {
@@ -240,11 +239,8 @@ final class PeerQuestions {
             BiConsumer<ShortAnswer, Answers<ColumnQuestion.PlannedTotals>> reading =
                     (answer, answers) -> totals.take(answer.getPlanned(), node, answers);
             return call.apply(message.toByteArray())
-                    .map(
-                            sent ->
-                                    (Sent<A>)
-                                            new SentQuestion<>(
-                                                    peer, shards, planned, sent, reading));
+                    .map(sent ->
+                            (Sent<A>) new SentQuestion<>(peer, shards, planned, sent, reading));
         }
         if (QuestionMessages.isShort(question, Math.max(1, shards.size()))) {
             NamesCall<A> names = new NamesCall<>(shards, question, fields);

@@ -26,14 +26,13 @@ final class QueryMessages {
 
     static List<QueryInfo> decode(RunningQueriesReply reply) {
         return reply.getQueriesList().stream()
-                .map(
-                        query ->
-                                new QueryInfo(
-                                        query.getId(),
-                                        query.getText(),
-                                        query.getDatabase(),
-                                        Duration.ofNanos(query.getDuration()),
-                                        query.getKilled()))
+                .map(query ->
+                        new QueryInfo(
+                                query.getId(),
+                                query.getText(),
+                                query.getDatabase(),
+                                Duration.ofNanos(query.getDuration()),
+                                query.getKilled()))
                 .toList();
     }
 }

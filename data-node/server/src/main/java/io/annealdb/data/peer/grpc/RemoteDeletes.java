@@ -75,14 +75,13 @@ final class RemoteDeletes {
         for (int i = 0; i < sent.size(); i++) {
             CompletableFuture<ReplicaReply> reply = replies.get(i);
             sent.get(i)
-                    .whenComplete(
-                            (answer, failure) -> {
-                                if (failure == null) {
-                                    reply.complete(answer);
-                                } else {
-                                    reply.completeExceptionally(PeerException.causeOf(failure));
-                                }
-                            });
+                    .whenComplete((answer, failure) -> {
+                        if (failure == null) {
+                            reply.complete(answer);
+                        } else {
+                            reply.completeExceptionally(PeerException.causeOf(failure));
+                        }
+                    });
         }
     }
 }

@@ -73,15 +73,14 @@ final class RepairMessages {
                         .setEnd(difference.end());
         difference
                 .series()
-                .forEach(
-                        series ->
-                                out.addSeries(
-                                        SeriesDifferenceProto.newBuilder()
-                                                .setSeries(series.series().toString())
-                                                .setMissingPoints(series.missingPoints())
-                                                .setStalePoints(series.stalePoints())
-                                                .setStart(series.start())
-                                                .setEnd(series.end())));
+                .forEach(series ->
+                        out.addSeries(
+                                SeriesDifferenceProto.newBuilder()
+                                        .setSeries(series.series().toString())
+                                        .setMissingPoints(series.missingPoints())
+                                        .setStalePoints(series.stalePoints())
+                                        .setStart(series.start())
+                                        .setEnd(series.end())));
         return out.build();
     }
 

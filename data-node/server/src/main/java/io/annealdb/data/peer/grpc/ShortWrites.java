@@ -91,11 +91,10 @@ final class ShortWrites implements Closeable {
     private final class Called implements ShortCalls.Callee {
         @Override
         public Optional<ShortCalls.Place> find() {
-            return place.apply(
-                    peer -> {
-                        takesGroups = peer.getTakesGroupedWrites();
-                        return peer.getTakesWrites();
-                    });
+            return place.apply(peer -> {
+                takesGroups = peer.getTakesGroupedWrites();
+                return peer.getTakesWrites();
+            });
         }
 
         @Override

@@ -191,11 +191,8 @@ class StoredRowsTest {
                                 });
                 Iterator<SeriesBlock> blocks =
                         IntStream.range(0, 3)
-                                .mapToObj(
-                                        i ->
-                                                block(
-                                                        tags,
-                                                        runs.subList(i * 1_000, i * 1_000 + 1_000)))
+                                .mapToObj(i ->
+                                        block(tags, runs.subList(i * 1_000, i * 1_000 + 1_000)))
                                 .iterator();
                 assertThat(json(epoch, json -> json.blockWriter().get().accept(blocks)))
                         .isEqualTo(oneByOne);

@@ -40,14 +40,8 @@ class FrozenPeerTest {
             Context read = watchdog.watch(peer.node(), true);
             List<ShardId> shards = List.of(new ShardId(1), new ShardId(2));
 
-            assertThatThrownBy(
-                            () ->
-                                    read.run(
-                                            () ->
-                                                    peer.ask(
-                                                            shards,
-                                                            new ColumnQuestion.Fields("m"),
-                                                            null)))
+            assertThatThrownBy(() ->
+                            read.run(() -> peer.ask(shards, new ColumnQuestion.Fields("m"), null)))
                     .isInstanceOfSatisfying(
                             PeerException.class,
                             e -> assertThat(e.kind()).isEqualTo(PeerException.Kind.REROUTED));

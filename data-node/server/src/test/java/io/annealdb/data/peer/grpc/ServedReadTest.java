@@ -124,10 +124,8 @@ class ServedReadTest {
         try (ServedCalls peer = new ServedCalls("scan", arguments -> rows);
                 RunningQuery query = queries.serve("SELECT")) {
             CompletableFuture<ColumnStream> reading =
-                    CompletableFuture.supplyAsync(
-                            () ->
-                                    query.call(
-                                            () -> RemoteScan.start(PEER, peer.channel(), REQUEST)));
+                    CompletableFuture.supplyAsync(() ->
+                            query.call(() -> RemoteScan.start(PEER, peer.channel(), REQUEST)));
             rows.begun.await();
             query.cancel();
             assertThatThrownBy(() -> reading.get(20, TimeUnit.SECONDS))
@@ -158,15 +156,14 @@ class ServedReadTest {
     void aPeerWhoseDiskHangsIsNotWaitedFor() throws Exception {
         CountDownLatch disk = new CountDownLatch(1);
         ColumnStream hanging =
-                reading(
-                        () -> {
-                            try {
-                                disk.await();
-                            } catch (InterruptedException e) {
-                                Thread.currentThread().interrupt();
-                            }
-                            return false;
-                        });
+                reading(() -> {
+                    try {
+                        disk.await();
+                    } catch (InterruptedException e) {
+                        Thread.currentThread().interrupt();
+                    }
+                    return false;
+                });
         try (ServedCalls peer = new ServedCalls("scan", arguments -> hanging)) {
             Duration silence = Duration.ofMillis(100);
             assertThatThrownBy(() -> RemoteScan.start(PEER, peer.channel(), silence, REQUEST))

@@ -53,12 +53,9 @@ class ShortWritesTest {
             public ReplicaReply write(ShardWrite write) {
                 boolean isShort =
                         StackWalker.getInstance()
-                                .walk(
-                                        frames ->
-                                                frames.anyMatch(
-                                                        frame ->
-                                                                frame.getClassName()
-                                                                        .endsWith("ServedCaller")));
+                                .walk(frames ->
+                                        frames.anyMatch(frame ->
+                                                frame.getClassName().endsWith("ServedCaller")));
                 (isShort ? shortCalls : others).incrementAndGet();
                 return answer.apply(write);
             }
@@ -71,30 +68,27 @@ class ShortWritesTest {
     }
 
     private void awaitShortCalls(GrpcPeer peer) {
-        await().untilAsserted(
-                        () -> {
-                            peer.write(write(1)).join();
-                            assertThat(shortCalls).hasPositiveValue();
-                        });
+        await().untilAsserted(() -> {
+            peer.write(write(1)).join();
+            assertThat(shortCalls).hasPositiveValue();
+        });
     }
 
     @Test
     void whatIsStoredIsAnsweredEitherWay() throws IOException {
         ReplicaReply stored = new ReplicaReply.Stored(List.of(), 4);
         ReplicaStore store =
-                store(
-                        write -> {
-                            assertThat(write.ownerEpoch()).isEqualTo(3);
-                            assertThat(write.rows().stampAt(0)).isEqualTo(STAMP);
-                            return stored;
-                        });
+                store(write -> {
+                    assertThat(write.ownerEpoch()).isEqualTo(3);
+                    assertThat(write.rows().stampAt(0)).isEqualTo(STAMP);
+                    return stored;
+                });
         try (ServedCalls served = new ServedCalls("copies", asked -> store)) {
             GrpcPeer peer = served.peer();
-            await().untilAsserted(
-                            () -> {
-                                assertThat(peer.write(write(3)).join()).isEqualTo(stored);
-                                assertThat(shortCalls).hasPositiveValue();
-                            });
+            await().untilAsserted(() -> {
+                assertThat(peer.write(write(3)).join()).isEqualTo(stored);
+                assertThat(shortCalls).hasPositiveValue();
+            });
             others.set(0);
             assertThat(peer.write(write(20_000)).join()).isEqualTo(stored);
             assertThat(others).hasValue(1);
@@ -105,19 +99,17 @@ class ShortWritesTest {
     @Test
     void aRefusalSaysWhy() throws IOException {
         ReplicaStore store =
-                store(
-                        write -> {
-                            throw new RefusedException("this node is read-only");
-                        });
+                store(write -> {
+                    throw new RefusedException("this node is read-only");
+                });
         try (ServedCalls served = new ServedCalls("copies", asked -> store)) {
             GrpcPeer peer = served.peer();
-            await().untilAsserted(
-                            () -> {
-                                assertThatThrownBy(() -> peer.write(write(3)).join())
-                                        .hasCauseInstanceOf(PeerException.class)
-                                        .hasMessageContaining("this node is read-only");
-                                assertThat(shortCalls).hasPositiveValue();
-                            });
+            await().untilAsserted(() -> {
+                assertThatThrownBy(() -> peer.write(write(3)).join())
+                        .hasCauseInstanceOf(PeerException.class)
+                        .hasMessageContaining("this node is read-only");
+                assertThat(shortCalls).hasPositiveValue();
+            });
             peer.close();
         }
     }
@@ -126,13 +118,12 @@ class ShortWritesTest {
     void whatWouldNeedManyCallsInTurnDoesNotWaitForThem() throws IOException {
         CountDownLatch goOn = new CountDownLatch(1);
         ReplicaStore store =
-                store(
-                        write -> {
-                            if (write.rows().size() == 2) {
-                                awaitUninterruptibly(goOn);
-                            }
-                            return ReplicaReply.Stored.ALL;
-                        });
+                store(write -> {
+                    if (write.rows().size() == 2) {
+                        awaitUninterruptibly(goOn);
+                    }
+                    return ReplicaReply.Stored.ALL;
+                });
         try (ServedCalls served = new ServedCalls("copies", asked -> store)) {
             GrpcPeer peer = served.peer();
             awaitShortCalls(peer);
@@ -158,16 +149,15 @@ class ShortWritesTest {
         CountDownLatch goOn = new CountDownLatch(1);
         AtomicInteger stored = new AtomicInteger();
         ReplicaStore store =
-                store(
-                        write -> {
-                            if (write.rows().size() == 2) {
-                                awaitUninterruptibly(goOn);
-                            } else if (write.rows().size() == 3) {
-                                throw new RefusedException("no room for three");
-                            }
-                            stored.incrementAndGet();
-                            return ReplicaReply.Stored.ALL;
-                        });
+                store(write -> {
+                    if (write.rows().size() == 2) {
+                        awaitUninterruptibly(goOn);
+                    } else if (write.rows().size() == 3) {
+                        throw new RefusedException("no room for three");
+                    }
+                    stored.incrementAndGet();
+                    return ReplicaReply.Stored.ALL;
+                });
         try (ServedCalls served = new ServedCalls("copies", asked -> store)) {
             GrpcPeer peer = served.peer();
             awaitShortCalls(peer);

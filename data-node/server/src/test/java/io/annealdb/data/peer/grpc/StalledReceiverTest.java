@@ -63,20 +63,18 @@ class StalledReceiverTest {
     void aSenderWaitsForAReceiverThatStandsStill() throws Exception {
         AtomicInteger sent = new AtomicInteger();
         CompletableFuture<PushOutcome> outcome = new CompletableFuture<>();
-        node.scheduler.execute(
-                () -> {
-                    RemotePush push =
-                            new RemotePush(new NodeId(2), node.channel(), "r-1", new ShardId(1));
-                    try {
-                        for (int i = 0; i < CHUNKS; i++) {
-                            push.send(new byte[CHUNK_BYTES]);
-                            sent.incrementAndGet();
-                        }
-                        outcome.complete(push.finish());
-                    } catch (IOException | RuntimeException e) {
-                        outcome.completeExceptionally(e);
-                    }
-                });
+        node.scheduler.execute(() -> {
+            RemotePush push = new RemotePush(new NodeId(2), node.channel(), "r-1", new ShardId(1));
+            try {
+                for (int i = 0; i < CHUNKS; i++) {
+                    push.send(new byte[CHUNK_BYTES]);
+                    sent.incrementAndGet();
+                }
+                outcome.complete(push.finish());
+            } catch (IOException | RuntimeException e) {
+                outcome.completeExceptionally(e);
+            }
+        });
         await().atMost(Duration.ofMinutes(1)).until(() -> sent.get() > 0);
         await().atMost(Duration.ofMinutes(1))
                 .during(Duration.ofSeconds(1))

@@ -35,21 +35,17 @@ final class AnsweredSeries {
         /** Whether a shard with these fields has none that was not answered. */
         private boolean covers(Function<String, Map<String, Set<FieldType>>> others) {
             return fields.entrySet().stream()
-                    .allMatch(
-                            own ->
-                                    own.getValue()
-                                            .entrySet()
-                                            .containsAll(others.apply(own.getKey()).entrySet()));
+                    .allMatch(own ->
+                            own.getValue()
+                                    .entrySet()
+                                    .containsAll(others.apply(own.getKey()).entrySet()));
         }
 
         private boolean hasSameFields(Answer other) {
             return other.fields.entrySet().stream()
-                    .allMatch(
-                            their ->
-                                    their.getValue()
-                                            .equals(
-                                                    fields.getOrDefault(
-                                                            their.getKey(), their.getValue())));
+                    .allMatch(their ->
+                            their.getValue()
+                                    .equals(fields.getOrDefault(their.getKey(), their.getValue())));
         }
 
         private Answer with(Answer other) {

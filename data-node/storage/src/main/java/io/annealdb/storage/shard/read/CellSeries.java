@@ -174,10 +174,8 @@ final class CellSeries {
         for (int bucket = from; bucket < to; bucket++) {
             ahead.put(
                     CellReader.cell(window, bucket),
-                    sums[bucket].build(
-                            (ids, visitor) ->
-                                    index.catalog()
-                                            .forEachKey(RoaringBitmap.bitmapOf(ids), visitor)));
+                    sums[bucket].build((ids, visitor) ->
+                            index.catalog().forEachKey(RoaringBitmap.bitmapOf(ids), visitor)));
         }
     }
 }

@@ -89,11 +89,10 @@ final class KeySources {
     }
 
     void close() {
-        read.forEach(
-                (file, keys) -> {
-                    keys.release();
-                    heapLeft.release(FileKeys.heapBytes(file));
-                });
+        read.forEach((file, keys) -> {
+            keys.release();
+            heapLeft.release(FileKeys.heapBytes(file));
+        });
         read.clear();
         listing.close();
     }

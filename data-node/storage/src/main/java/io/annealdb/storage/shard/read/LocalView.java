@@ -295,16 +295,15 @@ public final class LocalView extends IndexedNames implements ShardView {
     private Map<String, Set<FieldType>> shown(String measurement) {
         Map<String, Set<FieldType>> held = types.get(measurement);
         Map<String, Set<FieldType>> shown = new TreeMap<>();
-        held.forEach(
-                (field, of) -> {
-                    Set<FieldType> visible = EnumSet.copyOf(of);
-                    if (of.size() > 1) {
-                        visible.removeIf(type -> !anyVisible(measurement, field, type));
-                    }
-                    if (!visible.isEmpty()) {
-                        shown.put(field, visible);
-                    }
-                });
+        held.forEach((field, of) -> {
+            Set<FieldType> visible = EnumSet.copyOf(of);
+            if (of.size() > 1) {
+                visible.removeIf(type -> !anyVisible(measurement, field, type));
+            }
+            if (!visible.isEmpty()) {
+                shown.put(field, visible);
+            }
+        });
         return Collections.unmodifiableMap(shown);
     }
 

@@ -63,14 +63,13 @@ public final class OpenCells {
 
     private static void addTouched(
             RowCache cache, GridGeometry grid, ItemHash hash, CellSet.Builder open) {
-        cache.forEachSeries(
-                series -> {
-                    if (series.minTime() <= series.maxTime()) {
-                        open.addBucket(
-                                GridGeometry.bucket(hash.series(series.key())),
-                                grid.window(series.minTime()),
-                                grid.window(series.maxTime()));
-                    }
-                });
+        cache.forEachSeries(series -> {
+            if (series.minTime() <= series.maxTime()) {
+                open.addBucket(
+                        GridGeometry.bucket(hash.series(series.key())),
+                        grid.window(series.minTime()),
+                        grid.window(series.maxTime()));
+            }
+        });
     }
 }

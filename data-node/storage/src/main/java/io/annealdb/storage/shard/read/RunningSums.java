@@ -236,20 +236,19 @@ final class RunningSums {
         }
         cached.beginWalk();
         beginCorrections(snapshot);
-        cache.forEachSeries(
-                series -> {
-                    CacheRuns fresh =
-                            CacheRuns.gather(
-                                    cache,
-                                    series,
-                                    mark,
-                                    series.digestedTo(),
-                                    Long.MIN_VALUE,
-                                    Long.MAX_VALUE);
-                    if (!fresh.isEmpty()) {
-                        addFresh(snapshot, cache, series, fresh);
-                    }
-                });
+        cache.forEachSeries(series -> {
+            CacheRuns fresh =
+                    CacheRuns.gather(
+                            cache,
+                            series,
+                            mark,
+                            series.digestedTo(),
+                            Long.MIN_VALUE,
+                            Long.MAX_VALUE);
+            if (!fresh.isEmpty()) {
+                addFresh(snapshot, cache, series, fresh);
+            }
+        });
         cached.endWalk();
         endCorrections();
         cache.digestedUpTo(mark);
@@ -383,16 +382,13 @@ final class RunningSums {
             RoaringBitmap done = new RoaringBitmap(); // a series may be in both caches
             for (Snapshot.Part part : snapshot.caches()) {
                 part.cache()
-                        .forEachSeries(
-                                series -> {
-                                    List<SeriesReader.Wanted> reach = hidden.reach(series.key());
-                                    if (!reach.isEmpty() && done.checkedAdd(series.id())) {
-                                        reach.forEach(
-                                                times ->
-                                                        applyDeletes(
-                                                                snapshot, series, times, hidden));
-                                    }
-                                });
+                        .forEachSeries(series -> {
+                            List<SeriesReader.Wanted> reach = hidden.reach(series.key());
+                            if (!reach.isEmpty() && done.checkedAdd(series.id())) {
+                                reach.forEach(
+                                        times -> applyDeletes(snapshot, series, times, hidden));
+                            }
+                        });
             }
             hidden.correct(grid);
             endCorrections();

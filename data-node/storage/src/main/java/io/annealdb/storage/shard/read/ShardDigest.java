@@ -138,12 +138,10 @@ public final class ShardDigest {
                 grid -> total[0] = total[0].plus(grid.total()),
                 snapshot ->
                         above(snapshot, hlc)
-                                .map(
-                                        newer ->
-                                                new ShardRoot(
-                                                        total[0].minus(newer),
-                                                        snapshot.kept()
-                                                                .sum(settled, CellSet.NONE))));
+                                .map(newer ->
+                                        new ShardRoot(
+                                                total[0].minus(newer),
+                                                snapshot.kept().sum(settled, CellSet.NONE))));
     }
 
     private Optional<CellDigest> above(Snapshot snapshot, long hlc) {

@@ -55,13 +55,12 @@ final class ShardProgress {
         this.before = progress.state(index, AnsweredSeries.class, AnsweredSeries::new);
         this.groups =
                 progress.groupTags()
-                        .map(
-                                tags ->
-                                        new AnsweredGroups(
-                                                index.catalog(),
-                                                tags,
-                                                scan.filteredRowsMax(),
-                                                snapshot.checkpoint()));
+                        .map(tags ->
+                                new AnsweredGroups(
+                                        index.catalog(),
+                                        tags,
+                                        scan.filteredRowsMax(),
+                                        snapshot.checkpoint()));
         long ofOldest = progress.distance(snapshot.minTime());
         long ofNewest = progress.distance(snapshot.maxTime());
         this.begin = Math.min(ofOldest, ofNewest);

@@ -66,17 +66,10 @@ public final class FieldTypes {
         measurements = new SnapshotMap<>();
         changed.clear();
         files.forEach(this::addAll);
-        added.measurements.forEach(
-                (measurement, fields) ->
-                        fields.forEach(
-                                (field, types) ->
-                                        types.forEach(
-                                                type ->
-                                                        add(
-                                                                measurement,
-                                                                List.of(
-                                                                        new Shape.Column(
-                                                                                field, type))))));
+        added.measurements.forEach((measurement, fields) ->
+                fields.forEach((field, types) ->
+                        types.forEach(
+                                type -> add(measurement, List.of(new Shape.Column(field, type))))));
     }
 
     /**
@@ -114,13 +107,8 @@ public final class FieldTypes {
         for (ShardFile file : files) {
             if (!isDropped(measurement, file.file().summary().maxStamp())) {
                 file.file()
-                        .forEachShape(
-                                (name, shape) ->
-                                        add(
-                                                name,
-                                                name.equals(measurement)
-                                                        ? shape.columns()
-                                                        : List.of()));
+                        .forEachShape((name, shape) ->
+                                add(name, name.equals(measurement) ? shape.columns() : List.of()));
             }
         }
         add(measurement, cached);
@@ -137,12 +125,11 @@ public final class FieldTypes {
     public void addAll(ShardFile file) {
         Stamp last = file.file().summary().maxStamp();
         file.file()
-                .forEachShape(
-                        (measurement, shape) -> {
-                            if (!isDropped(measurement, last)) {
-                                add(measurement, shape.columns());
-                            }
-                        });
+                .forEachShape((measurement, shape) -> {
+                    if (!isDropped(measurement, last)) {
+                        add(measurement, shape.columns());
+                    }
+                });
         intern();
     }
 
@@ -175,10 +162,8 @@ public final class FieldTypes {
     private Map<String, Set<FieldType>> firstFields(Collection<Shape.Column> columns) {
         if (!columns.equals(lastColumns)) {
             Map<String, Set<FieldType>> fields = new TreeMap<>();
-            columns.forEach(
-                    column ->
-                            fields.put(
-                                    column.name(), with(fields.get(column.name()), column.type())));
+            columns.forEach(column ->
+                    fields.put(column.name(), with(fields.get(column.name()), column.type())));
             lastColumns = List.copyOf(columns);
             lastFields = interner.fields(fields);
         }

@@ -110,11 +110,10 @@ public record SettlingState(Optional<Fence> fence, List<Answer> answers, Settled
     /** Whether an answer speaks of every closed cell of a certificate, and says the same. */
     public boolean hasAnswered(long hlc, ShardRoot root, CellSet open) {
         return answers.stream()
-                .anyMatch(
-                        answer ->
-                                answer.hlc() == hlc
-                                        && answer.root().equals(root)
-                                        && open.containsAll(answer.leftOut()));
+                .anyMatch(answer ->
+                        answer.hlc() == hlc
+                                && answer.root().equals(root)
+                                && open.containsAll(answer.leftOut()));
     }
 
     /** What a ring at or below R needed is not needed any more. */

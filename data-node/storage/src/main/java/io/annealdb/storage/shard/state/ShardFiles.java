@@ -197,10 +197,8 @@ public final class ShardFiles implements Closeable {
         for (ShardFile file : added) {
             String name = file.entry().name();
             boolean named =
-                    mayBe(
-                            manifest ->
-                                    manifest.files().stream()
-                                            .anyMatch(entry -> entry.name().equals(name)));
+                    mayBe(manifest ->
+                            manifest.files().stream().anyMatch(entry -> entry.name().equals(name)));
             file.file().retire(named ? () -> {} : () -> unnamed.accept(file));
         }
     }
@@ -210,11 +208,10 @@ public final class ShardFiles implements Closeable {
         for (ShardFile file : gone) {
             retired.incrementAndGet();
             file.file()
-                    .retire(
-                            () -> {
-                                remove(file.file().path(), failed);
-                                retired.decrementAndGet();
-                            });
+                    .retire(() -> {
+                        remove(file.file().path(), failed);
+                        retired.decrementAndGet();
+                    });
         }
     }
 

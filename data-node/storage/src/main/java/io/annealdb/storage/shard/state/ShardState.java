@@ -203,14 +203,13 @@ public final class ShardState {
 
     /** The cache that stepped back is in the files from that switch on. */
     public void publishFlushed(Runnable listSwitch) {
-        underLock(
-                () -> {
-                    listSwitch.run();
-                    flushing.markFlushed();
-                    logged.flushed();
-                    flushing = null;
-                    countCacheBytes();
-                });
+        underLock(() -> {
+            listSwitch.run();
+            flushing.markFlushed();
+            logged.flushed();
+            flushing = null;
+            countCacheBytes();
+        });
     }
 
     /** Under the lock. */
@@ -332,11 +331,10 @@ public final class ShardState {
 
     /** A switch of files or deletes after which the digest begins anew. */
     public void changeContent(Runnable change) {
-        underLock(
-                () -> {
-                    change.run();
-                    contentChanges++;
-                });
+        underLock(() -> {
+            change.run();
+            contentChanges++;
+        });
     }
 
     /** Another number after each {@link #changeContent}. */
@@ -394,12 +392,11 @@ public final class ShardState {
     /** The opening has come to its end: from now on the shard holds what the journal had of it. */
     public void takeIntoUse() {
         long inFiles = files.journal();
-        underLock(
-                () -> {
-                    journaled.taken(inFiles);
-                    inUse = true;
-                    services.owner().cached(cacheSize);
-                });
+        underLock(() -> {
+            journaled.taken(inFiles);
+            inUse = true;
+            services.owner().cached(cacheSize);
+        });
     }
 
     public boolean hasUnflushedRows() {
@@ -514,11 +511,10 @@ public final class ShardState {
         maintenance.lock();
         try {
             if (!closed) {
-                underLock(
-                        () -> {
-                            closed = true;
-                            count(CacheSize.NONE);
-                        });
+                underLock(() -> {
+                    closed = true;
+                    count(CacheSize.NONE);
+                });
                 files.close();
                 log.close();
                 deleteLog.close();

@@ -51,10 +51,9 @@ final class Compaction {
         try (Snapshot all = shard.snapshot().withoutCaches()) {
             chosen =
                     all.files().stream()
-                            .filter(
-                                    file ->
-                                            DroppedSeries.needsRewrite(
-                                                    file, all.kept(), shard.services().index()))
+                            .filter(file ->
+                                    DroppedSeries.needsRewrite(
+                                            file, all.kept(), shard.services().index()))
                             .min(Comparator.comparingLong(file -> file.file().bytes()));
         }
         if (chosen.isPresent()) {

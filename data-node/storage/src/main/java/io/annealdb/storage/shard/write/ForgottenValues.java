@@ -84,13 +84,12 @@ final class ForgottenValues {
         }
         BitSet rows = new BitSet();
         all.stream()
-                .forEach(
-                        place -> {
-                            piece.drop(place / MergedRows.ROWS_MAX, place % MergedRows.ROWS_MAX);
-                            if (exactly.get(place)) {
-                                rows.set(place % MergedRows.ROWS_MAX);
-                            }
-                        });
+                .forEach(place -> {
+                    piece.drop(place / MergedRows.ROWS_MAX, place % MergedRows.ROWS_MAX);
+                    if (exactly.get(place)) {
+                        rows.set(place % MergedRows.ROWS_MAX);
+                    }
+                });
         points += rows.cardinality();
         return IntStream.range(0, piece.lanes().length).anyMatch(lane -> piece.present(lane) > 0);
     }

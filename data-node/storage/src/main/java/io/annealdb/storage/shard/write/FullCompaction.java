@@ -194,10 +194,8 @@ final class FullCompaction {
                 RoaringBitmap series =
                         DeletedSeries.in(List.of(blocks), delete, shard.services().index());
                 if (series.stream()
-                        .anyMatch(
-                                id ->
-                                        blocks.blocksIn(id, delete.minTime(), delete.maxTime())
-                                                > 0)) {
+                        .anyMatch(id ->
+                                blocks.blocksIn(id, delete.minTime(), delete.maxTime()) > 0)) {
                     return true;
                 }
             }
@@ -284,9 +282,8 @@ final class FullCompaction {
         boolean stillRight =
                 shard.files().files().containsAll(outcome.before())
                         && outcome.seen().kept().stream()
-                                .allMatch(
-                                        delete ->
-                                                staying.contains(delete) || mayGo(delete, outcome));
+                                .allMatch(delete ->
+                                        staying.contains(delete) || mayGo(delete, outcome));
         if (!stillRight) {
             return false;
         }
@@ -305,10 +302,9 @@ final class FullCompaction {
     }
 
     private void publish(Outcome outcome, Runnable listSwitch) {
-        shard.changeContent(
-                () -> {
-                    listSwitch.run();
-                    shard.types().renew(outcome.after());
-                });
+        shard.changeContent(() -> {
+            listSwitch.run();
+            shard.types().renew(outcome.after());
+        });
     }
 }

@@ -69,15 +69,14 @@ public final class LocalForgetting implements Forgetting {
         List<ShardFile> files = named.get(witness);
         List<CachedSeries> sorted = Arrays.asList(cache.seriesByKey());
         files.add(
-                file(
-                        writer ->
-                                CacheOutput.write(
-                                        cache,
-                                        sorted,
-                                        cache.mark(),
-                                        KeptDeletes.NONE,
-                                        Long.MAX_VALUE,
-                                        writer)));
+                file(writer ->
+                        CacheOutput.write(
+                                cache,
+                                sorted,
+                                cache.mark(),
+                                KeptDeletes.NONE,
+                                Long.MAX_VALUE,
+                                writer)));
         if (files.size() > FILES_MAX) {
             files.sort(Comparator.comparingLong(file -> file.entry().bytes()));
             mergeInto(files.subList(0, FILES_MAX / 2), pace);
@@ -87,18 +86,17 @@ public final class LocalForgetting implements Forgetting {
     private void mergeInto(List<ShardFile> files, RewritePace pace) throws IOException {
         Snapshot inputs = Snapshot.ofFiles(files, KeptDeletes.NONE);
         ShardFile merged =
-                file(
-                        writer ->
-                                new FileMerge(
-                                                shard.services(),
-                                                inputs,
-                                                ForgottenValues.NONE,
-                                                (read, written) -> {
-                                                    shard.checkNotClosing(read, written);
-                                                    pace.after(read, written);
-                                                },
-                                                writer)
-                                        .write());
+                file(writer ->
+                        new FileMerge(
+                                        shard.services(),
+                                        inputs,
+                                        ForgottenValues.NONE,
+                                        (read, written) -> {
+                                            shard.checkNotClosing(read, written);
+                                            pace.after(read, written);
+                                        },
+                                        writer)
+                                .write());
         files.forEach(this::remove);
         files.clear();
         files.add(merged);

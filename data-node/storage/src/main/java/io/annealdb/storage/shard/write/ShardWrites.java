@@ -122,10 +122,8 @@ public final class ShardWrites {
         }
         String[] reasons = new String[rows.seriesCount()];
         wanted.stream()
-                .forEach(
-                        series ->
-                                reasons[series] =
-                                        index.admit(rows.seriesAt(series), limits).orElse(null));
+                .forEach(series ->
+                        reasons[series] = index.admit(rows.seriesAt(series), limits).orElse(null));
         List<FreshOutcome.RefusedRow> beyond = new ArrayList<>();
         for (int row = 0; row < rows.size(); row++) {
             String reason = reasons[rows.seriesIndex(row)];
@@ -302,16 +300,14 @@ public final class ShardWrites {
             ItemHash hash = new ItemHash(grid.key());
             int[] buckets = new int[rows.seriesCount()];
             Arrays.fill(buckets, UNKNOWN);
-            return rows.where(
-                    row -> {
-                        int series = rows.seriesIndex(row);
-                        if (buckets[series] == UNKNOWN) {
-                            buckets[series] =
-                                    GridGeometry.bucket(hash.series(rows.seriesAt(series)));
-                        }
-                        long reached = settled.at(grid.window(rows.time(row)), buckets[series]);
-                        return Long.compareUnsigned(rows.stamp(row).hlc(), reached) > 0;
-                    });
+            return rows.where(row -> {
+                int series = rows.seriesIndex(row);
+                if (buckets[series] == UNKNOWN) {
+                    buckets[series] = GridGeometry.bucket(hash.series(rows.seriesAt(series)));
+                }
+                long reached = settled.at(grid.window(rows.time(row)), buckets[series]);
+                return Long.compareUnsigned(rows.stamp(row).hlc(), reached) > 0;
+            });
         }
     }
 }

@@ -63,17 +63,16 @@ class GroupedScanTest {
     /** One in eight is of another measurement, and one in eleven is missing the zone. */
     private static List<SeriesKey> pods(int from, int to) {
         return IntStream.range(from, to)
-                .mapToObj(
-                        pod ->
-                                SeriesKey.of(
-                                        pod % 8 == 0 ? "m, other" : "m",
-                                        Map.of(
-                                                "app",
-                                                "a" + pod % 3,
-                                                "pod",
-                                                Integer.toHexString(pod * 0x9E3779B1),
-                                                "zone",
-                                                pod % 11 == 0 ? "" : "zö ne=" + pod % 5)))
+                .mapToObj(pod ->
+                        SeriesKey.of(
+                                pod % 8 == 0 ? "m, other" : "m",
+                                Map.of(
+                                        "app",
+                                        "a" + pod % 3,
+                                        "pod",
+                                        Integer.toHexString(pod * 0x9E3779B1),
+                                        "zone",
+                                        pod % 11 == 0 ? "" : "zö ne=" + pod % 5)))
                 .toList();
     }
 
@@ -228,12 +227,11 @@ class GroupedScanTest {
         Semaphore heap = index.scanKeyBytes();
         int free = heap.availablePermits();
         try (ShardView view = shard.view()) {
-            view.setCheckpoint(
-                    () -> {
-                        if (heap.availablePermits() < free) {
-                            throw new CancellationException();
-                        }
-                    });
+            view.setCheckpoint(() -> {
+                if (heap.availablePermits() < free) {
+                    throw new CancellationException();
+                }
+            });
 
             assertThatThrownBy(() -> view.partsByTags(scan(EVERY), by(ZONE), 2))
                     .isInstanceOf(CancellationException.class);

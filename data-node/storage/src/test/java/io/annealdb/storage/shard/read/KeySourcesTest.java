@@ -69,13 +69,11 @@ class KeySourcesTest {
         List<SeriesKey> found = new ArrayList<>();
         for (ShardView.Part part : parts) {
             part.rows()
-                    .forEachRemaining(
-                            run -> {
-                                if (found.isEmpty()
-                                        || !found.get(found.size() - 1).equals(run.series())) {
-                                    found.add(run.series());
-                                }
-                            });
+                    .forEachRemaining(run -> {
+                        if (found.isEmpty() || !found.get(found.size() - 1).equals(run.series())) {
+                            found.add(run.series());
+                        }
+                    });
         }
         return found;
     }

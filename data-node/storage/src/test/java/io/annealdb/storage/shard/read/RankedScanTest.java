@@ -157,14 +157,13 @@ class RankedScanTest {
     private static Map<String, List<Row>> groups(List<Row> rows, Ranking ranking) {
         return rows.stream()
                 .collect(
-                        Collectors.groupingBy(
-                                row ->
-                                        ranking.isByGroup()
-                                                ? new String(
-                                                                row.series.bytes(),
-                                                                StandardCharsets.ISO_8859_1)
-                                                        .replaceAll(",host.*", "")
-                                                : ""));
+                        Collectors.groupingBy(row ->
+                                ranking.isByGroup()
+                                        ? new String(
+                                                        row.series.bytes(),
+                                                        StandardCharsets.ISO_8859_1)
+                                                .replaceAll(",host.*", "")
+                                        : ""));
     }
 
     private static Comparator<Row> order(Ranking ranking, boolean ascending) {

@@ -97,11 +97,10 @@ class ShortLivedSeriesTest {
 
     private Set<Map.Entry<SeriesKey, Long>> points(String field, long from, long to) {
         return visible.stream()
-                .filter(
-                        place ->
-                                place.column().name().equals(field)
-                                        && from <= place.time()
-                                        && place.time() <= to)
+                .filter(place ->
+                        place.column().name().equals(field)
+                                && from <= place.time()
+                                && place.time() <= to)
                 .map(place -> Map.entry(place.series(), place.time()))
                 .collect(Collectors.toSet());
     }
@@ -109,11 +108,9 @@ class ShortLivedSeriesTest {
     private static Set<Map.Entry<SeriesKey, Long>> read(ShardView view, ShardView.Scan scan) {
         Set<Map.Entry<SeriesKey, Long>> points = new HashSet<>();
         view.scan(scan)
-                .forEachRemaining(
-                        run ->
-                                Arrays.stream(run.times())
-                                        .forEach(
-                                                time -> points.add(Map.entry(run.series(), time))));
+                .forEachRemaining(run ->
+                        Arrays.stream(run.times())
+                                .forEach(time -> points.add(Map.entry(run.series(), time))));
         return points;
     }
 

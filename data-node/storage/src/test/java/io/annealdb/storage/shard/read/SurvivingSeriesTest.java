@@ -88,23 +88,15 @@ class SurvivingSeriesTest {
             for (long to : List.of(1L, 100L, 999L)) {
                 Set<Map.Entry<SeriesKey, Long>> read = new HashSet<>();
                 view.scan(new ShardView.Scan(ALL, List.of("a"), 0, to, true))
-                        .forEachRemaining(
-                                run ->
-                                        Arrays.stream(run.times())
-                                                .forEach(
-                                                        time ->
-                                                                read.add(
-                                                                        Map.entry(
-                                                                                run.series(),
-                                                                                time))));
+                        .forEachRemaining(run ->
+                                Arrays.stream(run.times())
+                                        .forEach(time -> read.add(Map.entry(run.series(), time))));
                 assertThat(
                                 view.namesAround(0, to)
                                         .series(ALL, new Page.Wanted<>(null, Long.MAX_VALUE))
                                         .names())
-                        .matches(
-                                listed ->
-                                        Set.copyOf(listed)
-                                                .containsAll(Each.map(read, Map.Entry::getKey)));
+                        .matches(listed ->
+                                Set.copyOf(listed).containsAll(Each.map(read, Map.Entry::getKey)));
                 assertThat(read)
                         .isEqualTo(
                                 visible.stream()

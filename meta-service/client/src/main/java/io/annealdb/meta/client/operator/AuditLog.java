@@ -44,10 +44,9 @@ public final class AuditLog {
                 command.getAllFields().keySet().stream()
                         .filter(field -> field.getRealContainingOneof() != null)
                         .findFirst();
-        return asked.map(
-                        field ->
-                                (field.getName() + " " + content((Message) command.getField(field)))
-                                        .strip())
+        return asked.map(field ->
+                        (field.getName() + " " + content((Message) command.getField(field)))
+                                .strip())
                 .orElse("nothing");
     }
 

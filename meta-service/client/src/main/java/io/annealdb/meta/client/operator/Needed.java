@@ -43,9 +43,8 @@ public record Needed(boolean admin, boolean always, boolean nodes, Optional<Stri
                             + " admin.");
         }
         return database.filter(name -> !user.may(Privilege.READ, name))
-                .map(
-                        name ->
-                                "%s may not read database %s. An admin can allow it: anneal grant %s read --db %s."
-                                        .formatted(user.name(), name, user.name(), name));
+                .map(name ->
+                        "%s may not read database %s. An admin can allow it: anneal grant %s read --db %s."
+                                .formatted(user.name(), name, user.name(), name));
     }
 }

@@ -58,10 +58,9 @@ public final class Operators {
         }
         Credentials given =
                 Credentials.of("", "", authorization)
-                        .orElseThrow(
-                                () ->
-                                        AccessRefusedException.unknown(
-                                                "The credentials cannot be read." + HOW));
+                        .orElseThrow(() ->
+                                AccessRefusedException.unknown(
+                                        "The credentials cannot be read." + HOW));
         return given instanceof Credentials.Password pair
                 ? byPassword(pair, address)
                 : byToken((Credentials.Token) given);
@@ -73,21 +72,18 @@ public final class Operators {
             passwords.matchesNobody(given.user(), given.password(), address);
         }
         return known.filter(user -> passwords.matches(user.password(), given.password(), address))
-                .orElseThrow(
-                        () ->
-                                AccessRefusedException.unknown(
-                                        "The cluster knows no such user with this password."
-                                                + HOW));
+                .orElseThrow(() ->
+                        AccessRefusedException.unknown(
+                                "The cluster knows no such user with this password." + HOW));
     }
 
     private UserInfo byToken(Credentials.Token given) {
         UserToken known =
-                tokens.orElseThrow(
-                        () ->
-                                AccessRefusedException.unknown(
-                                        "This node takes no tokens: it has no shared-secret. Set it"
-                                                + " in [meta] of meta nodes and in [http] of data"
-                                                + " nodes, or log in with --user."));
+                tokens.orElseThrow(() ->
+                        AccessRefusedException.unknown(
+                                "This node takes no tokens: it has no shared-secret. Set it"
+                                        + " in [meta] of meta nodes and in [http] of data"
+                                        + " nodes, or log in with --user."));
         String name;
         try {
             name = known.userOf(given.text(), clock.instant());
@@ -99,11 +95,10 @@ public final class Operators {
         }
         return image.get()
                 .user(name)
-                .orElseThrow(
-                        () ->
-                                AccessRefusedException.unknown(
-                                        "The token in ANNEAL_TOKEN names a user who is not there: "
-                                                + name
-                                                + "."));
+                .orElseThrow(() ->
+                        AccessRefusedException.unknown(
+                                "The token in ANNEAL_TOKEN names a user who is not there: "
+                                        + name
+                                        + "."));
     }
 }

@@ -83,7 +83,7 @@
     <!-- JVMs that share the classes of integration tests: where these mostly wait, two are twice as fast. -->
     <it.forks>1</it.forks>
     <!-- Most of these JVMs end before the second compiler has paid for itself. -->
-    <test.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dio.grpc.netty.shaded.io.netty.jfr.enabled=false</test.jvm>
+    <test.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dio.grpc.netty.shaded.io.netty.jfr.enabled=false -Dio.netty.jfr.enabled=false</test.jvm>
     <test.forks>2</test.forks>
   </properties>
 

@@ -249,7 +249,7 @@
                 <data>
                   <type>directory</type>
                   <src>${project.build.directory}/anneal</src>
-                  <excludes>anneal,lib/classes.jsa*</excludes>
+                  <excludes>anneal,lib/classes.*</excludes>
                   <mapper><type>perm</type><prefix>/usr/lib/anneal</prefix><filemode>644</filemode></mapper>
                 </data>
                 <data>
@@ -326,7 +326,7 @@
                 <entry><name>/usr/lib/anneal</name><directory>true</directory></entry>
                 <entry>
                   <name>/usr/lib/anneal</name>
-                  <collect><from>${project.build.directory}/anneal</from><excludes><exclude>anneal</exclude><exclude>lib/classes.jsa*</exclude></excludes></collect>
+                  <collect><from>${project.build.directory}/anneal</from><excludes><exclude>anneal</exclude><exclude>lib/classes.*</exclude></excludes></collect>
                 </entry>
                 <entry><name>/usr/lib/anneal/anneal</name><file>${project.build.directory}/anneal/anneal</file><mode>0755</mode></entry>
                 <entry><name>/usr/bin/anneal</name><linkTo>../lib/anneal/anneal</linkTo></entry>

@@ -12,7 +12,6 @@ RUN "$(dirname "$(readlink -f "$(command -v javac)")")/jlink" --output "$JAVA_HO
         --strip-java-debug-attributes --no-header-files --no-man-pages --compress zip-6 --add-modules \
 java.compiler,java.logging,java.management,java.naming,java.net.http,java.sql,java.xml,\
 jdk.compiler,jdk.httpserver,jdk.jcmd,jdk.jfr,jdk.management,jdk.unsupported,jdk.zipfs \
- && "$JAVA_HOME/bin/java" -Xshare:dump -Xlog:disable \
  && /opt/annealdb/anneal rehearse
 # The native libraries that jars bring: a node would unpack them in /tmp, from where a container may not load any.
 RUN case $(uname -m) in x86_64) arch='amd64|x86.64' ;; *) arch='aarch_?64' ;; esac \

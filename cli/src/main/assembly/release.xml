@@ -7,7 +7,7 @@
     <fileSet>
       <directory>${project.build.directory}/anneal</directory>
       <outputDirectory>/</outputDirectory>
-      <excludes><exclude>anneal</exclude><exclude>lib/classes.jsa*</exclude></excludes>
+      <excludes><exclude>anneal</exclude><exclude>lib/classes.*</exclude></excludes>
     </fileSet>
     <fileSet>
       <directory>${project.build.directory}/anneal</directory>

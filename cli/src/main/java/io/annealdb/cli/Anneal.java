@@ -5,6 +5,7 @@ import io.annealdb.cli.command.RootCommand;
 import io.annealdb.cli.context.CommandContext;
 import io.annealdb.cli.context.ExitCode;
 import io.annealdb.cli.context.HeapAdvice;
+import io.annealdb.cli.node.SerialHeap;
 import io.annealdb.cli.terminal.Terminal;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -30,6 +31,9 @@ public final class Anneal {
         configureNetty();
         if (arguments.length > 0 && NODE_COMMANDS.contains(arguments[0])) {
             openJarsInBackground();
+        }
+        if (Boolean.getBoolean("anneal.serial-heap")) {
+            SerialHeap.keepSmall();
         }
         CommandContext context =
                 new CommandContext(
@@ -68,10 +72,12 @@ public final class Anneal {
         Properties settings = System.getProperties();
         // It would set up the flight recorder for events of its buffers: a tenth of a start.
         settings.putIfAbsent("io.grpc.netty.shaded.io.netty.jfr.enabled", "false");
+        settings.putIfAbsent("io.netty.jfr.enabled", "false");
         // Each pool grows in chunks of 8 KiB << order. gRPC's largest buffer has 1 MiB;
         // messages of Raft and gossip are small.
         settings.putIfAbsent("io.grpc.netty.shaded.io.netty.allocator.maxOrder", "7");
         settings.putIfAbsent("org.apache.ratis.thirdparty.io.netty.allocator.maxOrder", "5");
+        settings.putIfAbsent("io.netty.allocator.type", "pooled");
         settings.putIfAbsent("io.netty.allocator.maxOrder", "4");
     }
 

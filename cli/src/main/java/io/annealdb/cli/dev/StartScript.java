@@ -30,7 +30,9 @@ final class StartScript {
                     "-XX:ArchiveRelocationMode=",
                     "-XX:G1HeapRegionSize=",
                     "-XX:SharedArchiveFile=",
+                    "-XX:AOTCache=",
                     "-Xlog:cds",
+                    "-Xlog:aot",
                     "-Djdk.nio.maxCachedBufferSize=",
                     "-XX:Tier0",
                     "-XX:Tier3",
@@ -38,6 +40,11 @@ final class StartScript {
                     "-XX:MaxInlineLevel=",
                     "-XX:FreqInlineSize=",
                     "-XX:InlineSmallCode=",
+                    "-XX:-C1UpdateMethodData",
+                    "-XX:TypeProfileLevel=",
+                    "-XX:MinInlineFrequencyRatio=",
+                    "-XX:InlineFrequencyRatio=",
+                    "-XX:MaxTrivialSize=",
                     "-XX:+UseTransparentHugePages");
 
     private StartScript() {}

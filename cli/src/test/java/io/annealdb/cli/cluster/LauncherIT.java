@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnJre;
+import org.junit.jupiter.api.condition.JRE;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -80,11 +82,7 @@ class LauncherIT {
         builder.environment().put("ANNEAL_HEAP", heap);
         builder.environment()
                 .put("JDK_JAVA_OPTIONS", options + " -Xshare:auto -XX:+PrintCommandLineFlags");
-        Process process = builder.start();
-        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-
-        assertThat(process.waitFor()).as(said).isZero();
-        return said;
+        return output(builder);
     }
 
     @Test
@@ -103,6 +101,34 @@ class LauncherIT {
         assertThat(said).contains("is Java 21; install a JDK, 25 or newer, or set JAVA_HOME.");
     }
 
+    /** Java silently does without an archive that was made with other flags or jars. */
+    @Test
+    @Tag("long")
+    @EnabledOnJre(JRE.JAVA_25)
+    void nodesAndCommandsStartFromTheirArchives(@TempDir Path release) throws Exception {
+        output(new ProcessBuilder("cp", "-R", "target/anneal/.", release.toString()));
+        String anneal = release.resolve("anneal").toString();
+        output(new ProcessBuilder("sh", anneal, "rehearse"));
+
+        for (String command :
+                List.of("data", "meta", "dev", "status", "import", "backup", "certs")) {
+            ProcessBuilder help = new ProcessBuilder("sh", anneal, command, "--help");
+            help.environment().put("JDK_JAVA_OPTIONS", "-Xlog:class+load");
+            assertThat(output(help).lines().filter(line -> line.contains("cli.Anneal source")))
+                    .as(command)
+                    .singleElement()
+                    .asString()
+                    .endsWith("shared objects file");
+        }
+    }
+
+    private static String output(ProcessBuilder builder) throws Exception {
+        Process process = builder.redirectErrorStream(true).start();
+        String output = process.inputReader().readAllAsString();
+        assertThat(process.waitFor()).as(output).isZero();
+        return output;
+    }
+
     /** Without the flag large answers use up the direct memory, a thread at a time. */
     @Test
     @Tag("long")
@@ -114,6 +140,7 @@ class LauncherIT {
                 .contains("-Djdk.nio.maxCachedBufferSize=");
     }
 
+    /** Some of them without the others would leave the second compiler without profiles. */
     @Test
     @Tag("long")
     void nodesOfADevClusterGetAllSettingsOfTheCompilers(@TempDir Path dir) throws IOException {
@@ -127,7 +154,7 @@ class LauncherIT {
 
     private static List<String> compilerFlags(ProcessHandle process) {
         return Stream.of(process.info().arguments().orElseThrow())
-                .filter(flag -> flag.matches("-XX:[^=]*(Tier\\d|Inlin).*"))
+                .filter(flag -> flag.matches("-XX:[^=]*(Tier\\d|C1|Inlin|Profile|Trivial).*"))
                 .toList();
     }
 }

@@ -14,10 +14,12 @@ java.compiler,java.logging,java.management,java.naming,java.net.http,java.sql,ja
 jdk.compiler,jdk.httpserver,jdk.jcmd,jdk.jfr,jdk.management,jdk.unsupported,jdk.zipfs \
  && /opt/annealdb/anneal rehearse
 # The native libraries that jars bring: a node would unpack them in /tmp, from where a container may not load any.
+# Of aircompressor only the Java code is used.
 RUN case $(uname -m) in x86_64) arch='amd64|x86.64' ;; *) arch='aarch_?64' ;; esac \
  && mkdir /opt/native /tmp/jars && cd /tmp/jars \
  && for jar in $(grep -l '\.so' /opt/annealdb/lib/*.jar); do jar xf "$jar"; done \
- && find . -name '*.so' | grep -E "(META-INF/native/.*_|/linux[-/])($arch)" | xargs cp -t /opt/native
+ && find . -name '*.so' | grep -E "(META-INF/native/.*_|/linux[-/])($arch)" | grep -v aircompressor \
+    | xargs cp -t /opt/native
 
 FROM debian:bookworm-slim
 RUN groupadd --gid 8086 anneal \

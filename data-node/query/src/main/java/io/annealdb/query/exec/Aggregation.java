@@ -27,7 +27,7 @@ import java.util.function.Predicate;
  * @param filter which rows count
  * @param subquery whose columns the calls and the filter read; empty if they read stored fields
  * @param rowsMax of the statement; unless it is 0, totals are sent with the number of their rows
- * @param dense whether each bucket has a state of each call, as earlier releases read totals
+ * @param format in which its totals are sent
  */
 public record Aggregation(
         List<String> tags,
@@ -37,7 +37,7 @@ public record Aggregation(
         RowFilter filter,
         Optional<Projection> subquery,
         long rowsMax,
-        boolean dense) {
+        TotalsFormat format) {
     private static final Set<String> PORTABLE =
             Set.of("count", "sum", "mean", "min", "max", "first", "last", "spread", "stddev");
 
@@ -54,28 +54,41 @@ public record Aggregation(
 
     /** Of all rows, and with nothing beside the calls. */
     public Aggregation(List<String> tags, List<Aggregate> calls, ReadTimes times) {
-        this(tags, calls, times, List.of(), RowFilter.NONE, Optional.empty(), 0, false);
+        this(
+                tags,
+                calls,
+                times,
+                List.of(),
+                RowFilter.NONE,
+                Optional.empty(),
+                0,
+                TotalsFormat.COUNTERS);
     }
 
     /** The same as a shard computes it, where no rows are looked at by whoever merges. */
     public Aggregation with(List<ColumnRef> columns, RowFilter rows) {
-        return new Aggregation(tags, calls, times, columns, rows, subquery, rowsMax, dense);
+        return new Aggregation(tags, calls, times, columns, rows, subquery, rowsMax, format);
     }
 
     /** The same of the rows of a subquery. */
     public Aggregation over(Projection rows) {
         return new Aggregation(
-                tags, calls, times, beside, filter, Optional.of(rows), rowsMax, dense);
+                tags, calls, times, beside, filter, Optional.of(rows), rowsMax, format);
     }
 
     /** The same under a limit on rows. */
     Aggregation countingTo(long limit) {
-        return new Aggregation(tags, calls, times, beside, filter, subquery, limit, dense);
+        return new Aggregation(tags, calls, times, beside, filter, subquery, limit, format);
     }
 
-    /** The same for a node that reads no sparse totals. */
-    public Aggregation withDenseTotals() {
-        return new Aggregation(tags, calls, times, beside, filter, subquery, rowsMax, true);
+    /** The same for a node that may be of an earlier release. */
+    public Aggregation in(TotalsFormat read) {
+        return new Aggregation(tags, calls, times, beside, filter, subquery, rowsMax, read);
+    }
+
+    /** Whether each bucket has a state of each call. */
+    public boolean dense() {
+        return format == TotalsFormat.DENSE;
     }
 
     /** Whether it takes a look at a stored row to know if it counts. */
@@ -158,11 +171,8 @@ public record Aggregation(
         return subquery.isEmpty()
                 && hasOneLookback()
                 && (portable()
-                        || hasOnly(
-                                call ->
-                                        mergesInAnyOrder(call)
-                                                || keepsValues(call)
-                                                || isExtremes(call)));
+                        || hasOnly(call ->
+                                mergesInAnyOrder(call) || keepsValues(call) || isExtremes(call)));
     }
 
     /** Whether nodes of all releases compute it. */

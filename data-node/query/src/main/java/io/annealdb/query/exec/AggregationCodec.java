@@ -195,7 +195,7 @@ final class AggregationCodec {
                 FilterCodec.filter(in),
                 in.remaining() > 0 ? Optional.of(projection(in)) : Optional.empty(),
                 0,
-                false);
+                TotalsFormat.COUNTERS);
     }
 
     private static Projection projection(ByteReader in) {

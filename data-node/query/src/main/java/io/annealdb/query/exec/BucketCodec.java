@@ -6,6 +6,7 @@ import io.annealdb.points.codec.MalformedException;
 import io.annealdb.query.Spill;
 import io.annealdb.query.partial.PartialAggregate;
 import io.annealdb.query.partial.PortablePartial;
+import io.annealdb.query.partial.QuantilePartial;
 import java.util.function.ObjIntConsumer;
 
 /**
@@ -42,7 +43,8 @@ final class BucketCodec {
     }
 
     /** For another node; only of an aggregation that can be sent. */
-    static void send(GroupStates from, int[] slots, boolean heads, ByteWriter out) {
+    static void send(
+            GroupStates from, int[] slots, boolean heads, TotalsFormat format, ByteWriter out) {
         Cells cells = from.cells();
         out.writeUnsigned(slots.length);
         for (int slot : slots) {
@@ -51,7 +53,12 @@ final class BucketCodec {
             }
             out.writeLong(from.start(slot));
             for (int i = 0; i < cells.count(slot); i++) {
-                from.calls().get(writeCall(cells, slot, i, out)).send(cells.cell(slot, i), out);
+                PartialAggregate state = from.calls().get(writeCall(cells, slot, i, out));
+                if (format == TotalsFormat.COUNTERS && state instanceof QuantilePartial quantile) {
+                    quantile.sendWithCounters(cells.cell(slot, i), out);
+                } else {
+                    state.send(cells.cell(slot, i), out);
+                }
             }
         }
     }

@@ -139,7 +139,7 @@ final class TotalsParts implements Iterator<byte[]> {
         boolean heads = BucketCodec.needHeads(states, some);
         out.writeByte(heads ? GROUP_WITH_HEADS : GROUP);
         key.write(out);
-        BucketCodec.send(states, some, heads, out);
+        BucketCodec.send(states, some, heads, what.format(), out);
     }
 
     /**

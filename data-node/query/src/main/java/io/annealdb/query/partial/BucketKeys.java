@@ -306,15 +306,15 @@ final class BucketKeys {
 
     /** As {@link KeyBag#save}. */
     void save(ByteWriter out) {
-        write(bag, sample, out);
+        write(bag, sample, true, out);
     }
 
     /** The same for another node, with the keys that are on disk. */
-    void send(ByteWriter out) {
-        write(bag.inMemory(), sample == null ? null : sample.inMemory(), out);
+    void send(ByteWriter out, boolean counters) {
+        write(bag.inMemory(), sample == null ? null : sample.inMemory(), counters, out);
     }
 
-    private void write(KeyBag kept, KeySample sampled, ByteWriter out) {
+    private void write(KeyBag kept, KeySample sampled, boolean counters, ByteWriter out) {
         if (picked != null) {
             out.writeUnsigned(PICKED_MARK);
             picked.save(out);
@@ -329,7 +329,7 @@ final class BucketKeys {
             out.writeUnsigned(NARROWED_MARK);
             dropped.save(out);
         }
-        kept.save(out);
+        kept.save(out, counters);
     }
 
     /** As {@link KeyBag#load}. */

@@ -1,15 +1,11 @@
 package io.annealdb.query.partial;
 
-import com.google.common.collect.Iterables;
 import com.google.common.primitives.Longs;
-import io.annealdb.points.Each;
 import io.annealdb.points.codec.ByteReader;
 import io.annealdb.points.codec.ByteWriter;
 import io.annealdb.points.codec.MalformedException;
 import io.annealdb.query.Spill;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
 import java.util.function.LongUnaryOperator;
 
 /**
@@ -19,20 +15,23 @@ import java.util.function.LongUnaryOperator;
  * thread.
  */
 final class KeyBag implements RankSearch.Source {
+    /** Stands before a saved bag's count if counters come first; no mark of {@link BucketKeys}. */
+    private static final long COUNTERS_MARK = -4;
+
     /** A key in the table takes as much as so many in the list. */
     private static final int COUNTED_COST = 4;
 
-    /** Counting is tried when so many are listed, then at four times as many, and so on. */
+    /** Counting is tried when so many are listed, then at twice as many, and so on. */
     private static final int FIRST_TRIAL = 128;
+
+    /** Shorter lists that were merged stay lists: selecting from them once costs less. */
+    private static final int MERGED_TRIAL = 4_096;
 
     /** Among fewer keys, looking for repeats costs more than a table saves. */
     private static final int TABLE_KEYS_MIN = 512;
 
     /** Keys that do not repeat among so many are not counted: the table would be slow. */
     private static final int LAST_TRIAL = 1 << 19;
-
-    /** Longs that are read from disk at once; even, for pairs. */
-    private static final int PIECE = 1 << 14;
 
     /** So few keys are selected from; among more, another pass is faster. */
     private static final int SELECTED_MAX = 1 << 13;
@@ -42,21 +41,12 @@ final class KeyBag implements RankSearch.Source {
 
     private static final long[] NONE = {};
 
-    /**
-     * Longs on disk.
-     *
-     * @param counted whether they are pairs of a key and its count
-     * @param least of the keys, as the next
-     */
-    private record Segment(long at, int length, boolean counted, long least, long greatest) {}
-
     private final boolean floats;
     private KeyList listed = new KeyList();
     private int nextTrial = FIRST_TRIAL;
     private DecimalCounts decimals; // null until counting pays, as the next
     private KeyCounts counted;
-    private List<Segment> segments = List.of();
-    private Spill spill; // null without segments
+    private KeySegments onDisk; // null without any
     private long count;
 
     KeyBag(boolean floats) {
@@ -71,8 +61,8 @@ final class KeyBag implements RankSearch.Source {
      * @param place in the order of keys, from 0
      */
     long keyAt(long place) {
-        return hasOnlyDecimals()
-                ? decimals.keyAt(place)
+        return hasMostlyDecimals(1)
+                ? decimals.keyAt(place, listed)
                 : new RankSearch(this, count, place, SELECTED_MAX).key();
     }
 
@@ -82,7 +72,7 @@ final class KeyBag implements RankSearch.Source {
      * @param places ascending, no two the same
      */
     long[] keysAt(long[] places) {
-        if (hasOnlyDecimals() || places.length == 0) {
+        if (places.length == 0 || hasMostlyDecimals(places.length)) {
             return atEach(places, this::keyAt);
         }
         boolean oneSearch = places[places.length - 1] - places[0] <= 1;
@@ -111,8 +101,11 @@ final class KeyBag implements RankSearch.Source {
         return DecimalCounts.fit(floats, listed, places);
     }
 
-    private boolean hasOnlyDecimals() {
-        return decimals != null && decimals.total() == count;
+    /** Whether the other keys are listed, and few enough to be selected from for each place. */
+    private boolean hasMostlyDecimals(int places) {
+        return decimals != null
+                && decimals.total() + listed.size() == count
+                && listed.size() <= SELECTED_MAX / places;
     }
 
     /** How many keys are less than one. */
@@ -222,20 +215,25 @@ final class KeyBag implements RankSearch.Source {
         if (listed.size() < nextTrial) {
             return;
         }
-        if (countsAsDecimals() || countsInTable()) {
+        if (countsAsDecimals()) {
+            return;
+        }
+        if (countsInTable()) {
             listed = new KeyList();
         } else {
-            nextTrial =
-                    listed.size() < LAST_TRIAL ? COUNTED_COST * listed.size() : Integer.MAX_VALUE;
+            nextTrial = listed.size() < LAST_TRIAL ? 2 * listed.size() : Integer.MAX_VALUE;
         }
     }
 
+    /** If so, only outliers stay in the list. */
     private boolean countsAsDecimals() {
-        if (decimals != null) {
+        DecimalCounts.Counted trial = DecimalCounts.of(floats, listed).orElse(null);
+        if (trial == null || decimals != null && !decimals.addAll(trial.counts())) {
             return false;
         }
-        decimals = DecimalCounts.of(floats, listed).orElse(null);
-        return decimals != null;
+        decimals = decimals == null ? trial.counts() : decimals;
+        listed = trial.outliers();
+        return true;
     }
 
     private boolean countsInTable() {
@@ -295,63 +293,72 @@ final class KeyBag implements RankSearch.Source {
     /** Each key that is counted in memory and after it its count; a key may stand twice. */
     private long[] pairs() {
         if (decimals == null) {
-            return counted == null ? NONE : counted.pairs();
+            return pairsOfTable();
         }
         return counted == null ? decimals.pairs() : Longs.concat(decimals.pairs(), counted.pairs());
+    }
+
+    private long[] pairsOfTable() {
+        return counted == null ? NONE : counted.pairs();
     }
 
     /** Takes in those of the same statement. */
     void addAll(KeyBag others) {
         count += others.count;
-        addCounted(others.pairs());
+        if (others.decimals != null) {
+            addDecimals(others.decimals);
+        }
+        addCounted(others.pairsOfTable());
         if (onlyLists()) {
             listed.addAll(others.listed);
-            tryCountingIfDue();
-        } else {
-            for (int index = 0; index < others.listed.size(); index++) {
-                keep(others.listed.get(index));
+            if (listed.size() >= MERGED_TRIAL) {
+                tryCountingIfDue();
             }
+        } else {
+            keepEach(others.listed);
         }
-        others.segments.forEach(segment -> addSegment(segment, others.spill));
+        if (others.onDisk != null) {
+            onDisk(others.onDisk.spill()).addAll(others.onDisk);
+        }
     }
 
-    private void addSegment(Segment segment, Spill where) {
-        segments = segments.isEmpty() ? new ArrayList<>() : segments;
-        segments.add(segment);
-        spill = where;
+    private void addDecimals(DecimalCounts others) {
+        if (decimals == null) {
+            decimals = others.copy();
+            KeyList before = listed;
+            listed = new KeyList();
+            keepEach(before);
+        } else if (!decimals.addAll(others)) {
+            addCounted(others.pairs());
+        }
+    }
+
+    private void keepEach(KeyList keys) {
+        for (int index = 0; index < keys.size(); index++) {
+            keep(keys.get(index));
+        }
+    }
+
+    private KeySegments onDisk(Spill where) {
+        onDisk = onDisk == null ? new KeySegments(where) : onDisk;
+        return onDisk;
     }
 
     /** Has a long list written to disk chunk by chunk, also as it grows. */
     void streamTo(Spill where) {
-        listed.overflowIfLong(keys -> spill(keys, keys.length, false, where));
+        listed.overflowIfLong(keys -> onDisk(where).addListed(keys, keys.length));
     }
 
     /** Writes what is in memory to disk. */
     void spillTo(Spill where) {
-        listed.forEachChunk((keys, length) -> spill(keys, length, false, where));
+        listed.forEachChunk((keys, length) -> onDisk(where).addListed(keys, length));
         long[] pairs = pairs();
         if (pairs.length > 0) {
-            spill(pairs, pairs.length, true, where);
+            onDisk(where).addCounted(pairs);
         }
         listed = new KeyList();
         decimals = null;
         counted = null;
-    }
-
-    /** Listed keys are written with a sample of them first. */
-    private void spill(long[] longs, int length, boolean pairs, Spill where) {
-        for (int index = 0; !pairs && index < length / Bracket.SAMPLE_STEP; index++) {
-            long sampled = longs[index * Bracket.SAMPLE_STEP];
-            longs[index * Bracket.SAMPLE_STEP] = longs[index];
-            longs[index] = sampled;
-        }
-        long least = Long.MAX_VALUE;
-        long greatest = Long.MIN_VALUE;
-        for (int index = 0; index < length; index += pairs ? 2 : 1) {
-            least = Math.min(least, longs[index]);
-            greatest = Math.max(greatest, longs[index]);
-        }
-        addSegment(new Segment(where.append(longs, length), length, pairs, least, greatest), where);
     }
 
     private void forEachInMemory(RankSearch.Sink sink) {
@@ -363,13 +370,15 @@ final class KeyBag implements RankSearch.Source {
     @Override
     public void forBounds(RankSearch.Sink sink) {
         forEachInMemory(sink);
-        segments.forEach(segment -> sink.listed(new long[] {segment.least, segment.greatest}, 2));
+        if (onDisk != null) {
+            onDisk.forBounds(sink);
+        }
     }
 
     /** None where keys are counted: these are few, or one of them stands for many. */
     @Override
     public long[] sample() {
-        if (!onlyLists() || Iterables.any(segments, Segment::counted)) {
+        if (!onlyLists() || onDisk != null && onDisk.hasCounted()) {
             return NONE;
         }
         long[] sample = new long[(int) (count / Bracket.SAMPLE_STEP)];
@@ -377,42 +386,24 @@ final class KeyBag implements RankSearch.Source {
         for (int index = 0; index < size; index++) {
             sample[index] = listed.get(index * Bracket.SAMPLE_STEP);
         }
-        for (Segment segment : segments) {
-            long[] first = new long[segment.length / Bracket.SAMPLE_STEP];
-            spill.read(segment.at, first, first.length);
-            System.arraycopy(first, 0, sample, size, first.length);
-            size += first.length;
-        }
-        return Arrays.copyOf(sample, size);
+        return Arrays.copyOf(sample, onDisk == null ? size : onDisk.sample(sample, size));
     }
 
     @Override
     public void forEach(RankSearch.Sink sink) {
         forEachInMemory(sink);
-        long[] piece = NONE;
-        for (Segment segment : segments) {
-            if (piece.length < Math.min(PIECE, segment.length)) {
-                piece = new long[Math.min(PIECE, 2 * segment.length)];
-            }
-            for (int from = 0; from < segment.length; from += PIECE) {
-                int length = Math.min(PIECE, segment.length - from);
-                spill.read(segment.at + (long) from * Long.BYTES, piece, length);
-                if (segment.counted) {
-                    sink.counted(piece, length);
-                } else {
-                    sink.listed(piece, length);
-                }
-            }
+        if (onDisk != null) {
+            onDisk.forEach(sink);
         }
     }
 
     long bytesOnDisk() {
-        return Long.BYTES * Each.sum(segments, Segment::length);
+        return onDisk == null ? 0 : onDisk.bytes();
     }
 
     /** The same keys, of which none is on disk. */
     KeyBag inMemory() {
-        if (segments.isEmpty()) {
+        if (onDisk == null) {
             return this;
         }
         KeyBag all = new KeyBag(floats);
@@ -432,20 +423,26 @@ final class KeyBag implements RankSearch.Source {
         return all;
     }
 
-    /** Writes them for {@link #load}; those on disk stay where they are. */
-    void save(ByteWriter out) {
+    /**
+     * Writes them for {@link #load}; those on disk stay where they are.
+     *
+     * @param counters whether the reader knows the form of {@link DecimalCounts}
+     */
+    void save(ByteWriter out, boolean counters) {
+        boolean dense = counters && decimals != null && decimals.isDense();
+        if (dense) {
+            out.writeUnsigned(COUNTERS_MARK);
+            decimals.save(out);
+        }
         out.writeUnsigned(count);
-        out.writeUnsigned(segments.size());
-        for (Segment segment : segments) {
-            out.writeUnsigned(segment.at);
-            out.writeUnsigned(segment.length);
-            out.writeByte(segment.counted ? 1 : 0);
-            out.writeLong(segment.least);
-            out.writeLong(segment.greatest);
+        if (onDisk == null) {
+            out.writeUnsigned(0);
+        } else {
+            onDisk.save(out);
         }
         out.writeUnsigned(listed.size());
         listed.forEachChunk(out::writeLongs);
-        long[] pairs = pairs();
+        long[] pairs = dense ? pairsOfTable() : pairs();
         out.writeUnsigned(pairs.length / 2);
         for (int at = 0; at < pairs.length; at += 2) {
             out.writeLong(pairs[at]);
@@ -454,23 +451,18 @@ final class KeyBag implements RankSearch.Source {
     }
 
     /**
-     * @param count the first number that {@link #save} writes, read by the caller
+     * @param first the first number that {@link #save} writes, read by the caller
      * @param from has those on disk; {@link Spill#NONE} for the bytes of another node
      * @throws MalformedException if the counts do not add up
      */
-    static KeyBag load(boolean floats, long count, ByteReader in, Spill from) {
+    static KeyBag load(boolean floats, long first, ByteReader in, Spill from) {
         KeyBag bag = new KeyBag(floats);
-        bag.count = count;
-        for (int left = in.readCount(from == Spill.NONE ? 0 : in.remaining(), "segments");
-                left > 0;
-                left--) {
-            long at = in.readUnsigned();
-            int length = in.readCount(Integer.MAX_VALUE, "values");
-            boolean counted = in.readByte() == 1;
-            bag.addSegment(new Segment(at, length, counted, in.readLong(), in.readLong()), from);
-        }
-        long inMemory = in.readCount(in.remaining() / Long.BYTES, "values");
-        bag.listed.read(in, (int) inMemory);
+        bag.decimals = first == COUNTERS_MARK ? DecimalCounts.load(floats, in) : null;
+        bag.count = first == COUNTERS_MARK ? in.readUnsigned() : first;
+        int segments = in.readCount(from == Spill.NONE ? 0 : in.remaining(), "segments");
+        bag.onDisk = segments == 0 ? null : KeySegments.load(segments, in, from);
+        bag.listed.read(in, in.readCount(in.remaining() / Long.BYTES, "values"));
+        long inMemory = bag.listed.size() + (bag.decimals == null ? 0 : bag.decimals.total());
         int different = in.readCount(in.remaining() / Long.BYTES, "counted values");
         long[] pairs = new long[2 * different];
         for (int at = 0; at < pairs.length; at += 2) {
@@ -482,7 +474,7 @@ final class KeyBag implements RankSearch.Source {
             inMemory += pairs[at + 1];
         }
         bag.addCounted(pairs);
-        if (bag.segments.isEmpty() && inMemory != bag.count) {
+        if (bag.onDisk == null && inMemory != bag.count) {
             throw new MalformedException(inMemory + " values where " + bag.count + " are counted");
         }
         return bag;

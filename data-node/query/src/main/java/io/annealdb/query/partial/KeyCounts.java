@@ -11,6 +11,14 @@ final class KeyCounts {
 
     private int size;
 
+    int size() {
+        return size;
+    }
+
+    long count(long key) {
+        return counts[place(key)];
+    }
+
     long heapBytes() {
         return 2L * Long.BYTES * keys.length;
     }

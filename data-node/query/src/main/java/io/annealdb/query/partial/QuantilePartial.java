@@ -338,7 +338,12 @@ public final class QuantilePartial extends ValuePartial {
 
     @Override
     public void send(int slot, ByteWriter out) {
-        complete(slot).send(out);
+        complete(slot).send(out, false);
+    }
+
+    /** The same in fewer bytes, for a node that reads the form of {@link DecimalCounts}. */
+    public void sendWithCounters(int slot, ByteWriter out) {
+        complete(slot).send(out, true);
     }
 
     @Override

@@ -142,7 +142,7 @@ class ShortBucketsTest {
                                 calls,
                                 new ReadTimes(
                                         0, 999, new TimeBuckets(1, 0, ZoneOffset.UTC), true, 0))
-                        .withDenseTotals();
+                        .in(TotalsFormat.DENSE);
         long[] times = LongStream.range(0, 1_000).toArray();
         Column[] columns = new Column[400];
         Arrays.fill(columns, Column.MISSING);

@@ -51,18 +51,17 @@ class SparseTotalsTest {
     private static SeriesColumns run(int series, long[] times, IntStream fields, Random random) {
         Column[] columns = new Column[FIELDS];
         Arrays.fill(columns, Column.MISSING);
-        fields.forEach(
-                field -> {
-                    long[] bits = random.longs(times.length, 0, 50).toArray();
-                    boolean[] present = null;
-                    if (times.length > 1 && random.nextBoolean()) {
-                        present = new boolean[times.length];
-                        for (int row = 0; row < present.length; row++) {
-                            present[row] = random.nextInt(3) == 0;
-                        }
-                    }
-                    columns[field] = new Column(FieldType.INTEGER, bits, present, null);
-                });
+        fields.forEach(field -> {
+            long[] bits = random.longs(times.length, 0, 50).toArray();
+            boolean[] present = null;
+            if (times.length > 1 && random.nextBoolean()) {
+                present = new boolean[times.length];
+                for (int row = 0; row < present.length; row++) {
+                    present[row] = random.nextInt(3) == 0;
+                }
+            }
+            columns[field] = new Column(FieldType.INTEGER, bits, present, null);
+        });
         SeriesKey key = SeriesKey.ofCanonical("m,few=" + series % 3 + ",many=" + series);
         return new SeriesColumns(key, times, columns);
     }
@@ -101,14 +100,14 @@ class SparseTotalsTest {
             String function, String tag, long interval, long memory) {
         Aggregation what = what(function, tag, interval);
         Random random = new Random(interval);
-        GroupTotals expected = new GroupTotals(what.withDenseTotals(), Holding.UNBOUNDED);
+        GroupTotals expected = new GroupTotals(what.in(TotalsFormat.DENSE), Holding.UNBOUNDED);
         try (QueryMemory.Room room =
                 new QueryMemory(1L << 30, memory, new SpillFolder(folder, 0)).enter()) {
             Holding holding = Holding.of(room::take, room::spill);
             GroupTotals all = new GroupTotals(what, holding);
             for (int node = 0; node < 3; node++) {
                 GroupTotals some =
-                        new GroupTotals(node == 1 ? what.withDenseTotals() : what, holding);
+                        new GroupTotals(node == 1 ? what.in(TotalsFormat.DENSE) : what, holding);
                 for (int i = 0; i < 60; i++) {
                     SeriesColumns run = run(random, node == 2 && i < 2);
                     expected.take(run);
@@ -142,7 +141,7 @@ class SparseTotalsTest {
     @Test
     void aSeriesCostsHeapAndBytesForItsOwnFields() {
         GroupTotals sparse = ofAnExporter(what("sum", "many", 10));
-        GroupTotals dense = ofAnExporter(what("sum", "many", 10).withDenseTotals());
+        GroupTotals dense = ofAnExporter(what("sum", "many", 10).in(TotalsFormat.DENSE));
 
         assertThat(sparse.heapBytes()).isLessThan(dense.heapBytes() / 10);
         assertThat(bytes(sparse).length).isLessThan(bytes(dense).length / 2);

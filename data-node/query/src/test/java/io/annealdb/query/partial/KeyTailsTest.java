@@ -49,7 +49,7 @@ class KeyTailsTest {
         BucketKeys bucket = new BucketKeys(false);
         parts[0].moveTo(1, bucket);
         ByteWriter out = new ByteWriter(64);
-        bucket.send(out);
+        bucket.send(out, true);
         return BucketKeys.load(false, new ByteReader(out.array(), 0, out.size()), Spill.NONE);
     }
 

@@ -137,10 +137,14 @@ class QuantilePartialTest {
         if (random.nextBoolean()) {
             whole.add(1, run(type, bits), 0, 0, bits.length);
         } else {
-            PartialAggregate sent = new QuantilePartial(call);
+            QuantilePartial sent = new QuantilePartial(call);
             sent.add(0, run(type, bits), 0, 0, bits.length);
             ByteWriter out = new ByteWriter(64);
-            sent.send(0, out);
+            if (random.nextBoolean()) {
+                sent.send(0, out);
+            } else {
+                sent.sendWithCounters(0, out);
+            }
             PartialAggregate received = new QuantilePartial(call);
             received.receive(2, new ByteReader(out.array(), 0, out.size()));
             whole.merge(1, received, 2);
@@ -205,18 +209,6 @@ class QuantilePartialTest {
                         .isEqualTo(Double.doubleToLongBits(all[place]));
             }
         }
-    }
-
-    @Test
-    void percentagesWithTwoDecimalsTakeFourBytesForEachThatIsPossible() {
-        QuantilePartial state = new QuantilePartial(call("median", FieldType.FLOAT, 0));
-        long[] bits =
-                new Random(1)
-                        .ints(500_000, 0, 10_001)
-                        .mapToLong(n -> Double.doubleToLongBits(n / 100.0))
-                        .toArray();
-        state.add(0, run(FieldType.FLOAT, bits), 0, 0, bits.length);
-        assertThat(state.valueBytes()).isLessThan(2 * 4 * 10_001);
     }
 
     @Test

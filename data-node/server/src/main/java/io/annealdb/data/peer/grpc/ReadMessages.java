@@ -28,6 +28,7 @@ import io.annealdb.query.exec.QuantileRanges;
 import io.annealdb.query.exec.SampleLimits;
 import io.annealdb.query.exec.ScanFilter;
 import io.annealdb.query.exec.TailLimits;
+import io.annealdb.query.exec.TotalsFormat;
 import io.annealdb.query.exec.TotalsQuestion;
 import io.annealdb.query.partial.Quantiles;
 import java.util.Iterator;
@@ -109,6 +110,7 @@ final class ReadMessages {
                 .setPredicate(encode(question.series()))
                 .setAggregation(UnsafeByteOperations.unsafeWrap(question.what().encode()))
                 .setSparse(!question.what().dense())
+                .setCounters(question.what().format() == TotalsFormat.COUNTERS)
                 .setAsItIs(asItIs)
                 .setAcrossShards(question.progress().isPresent())
                 .build();
@@ -151,11 +153,16 @@ final class ReadMessages {
     static TotalsQuestion decode(TotalsRequest request) {
         Aggregation what = Aggregation.decode(request.getAggregation().toByteArray());
         TotalsQuestion question =
-                new TotalsQuestion(
-                                predicate(request.getPredicate()),
-                                request.getSparse() ? what : what.withDenseTotals())
+                new TotalsQuestion(predicate(request.getPredicate()), what.in(format(request)))
                         .in(pass(request));
         return request.getAcrossShards() ? question.acrossShards() : question;
+    }
+
+    private static TotalsFormat format(TotalsRequest request) {
+        if (!request.getSparse()) {
+            return TotalsFormat.DENSE;
+        }
+        return request.getCounters() ? TotalsFormat.COUNTERS : TotalsFormat.SPARSE;
     }
 
     private static QuantilePassProto.Builder encode(QuantilePass pass) {

@@ -14,6 +14,7 @@ import io.annealdb.query.QueryException;
 import io.annealdb.query.QueryMemory;
 import io.annealdb.query.exec.Aggregation;
 import io.annealdb.query.exec.GroupTotals;
+import io.annealdb.query.exec.TotalsFormat;
 import io.annealdb.query.exec.TotalsQuestion;
 import io.annealdb.query.plan.CallSpec;
 import io.annealdb.query.plan.ColumnRef;
@@ -90,16 +91,21 @@ class ServedTotalsTest {
     }
 
     @Test
-    void aCallerOfAnEarlierReleaseGetsDenseTotals() {
+    void aCallerOfAnEarlierReleaseGetsAFormatThatItReads() {
         TotalsRequest request =
                 ReadMessages.encode(
                         new ShardId(7),
                         new TotalsQuestion(new SeriesPredicate.Every(), LAST),
                         false);
 
-        assertThat(ReadMessages.decode(request).what().dense()).isFalse();
-        assertThat(ReadMessages.decode(request.toBuilder().clearSparse().build()).what().dense())
-                .isTrue();
+        assertThat(format(request.toBuilder())).isEqualTo(TotalsFormat.COUNTERS);
+        assertThat(format(request.toBuilder().clearCounters())).isEqualTo(TotalsFormat.SPARSE);
+        assertThat(format(request.toBuilder().clearCounters().clearSparse()))
+                .isEqualTo(TotalsFormat.DENSE);
+    }
+
+    private static TotalsFormat format(TotalsRequest.Builder request) {
+        return ReadMessages.decode(request.build()).what().format();
     }
 
     /** As the holding of a read does whose caller has gone. */

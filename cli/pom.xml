@@ -124,8 +124,7 @@
               </artifactItems>
             </configuration>
           </execution>
-          <!-- An S3 server for tests, which runs in a process of its own: what it needs besides the distribution's lib.
-               Its providers for other clouds are loaded, never used. -->
+          <!-- An S3 server for tests, which runs in a process of its own: what it needs besides the distribution's lib. -->
           <execution>
             <id>s3-server</id>
             <phase>pre-integration-test</phase>
@@ -133,26 +132,21 @@
             <configuration>
               <outputDirectory>${project.build.directory}/s3-server</outputDirectory>
               <artifactItems>
-                <artifactItem><groupId>org.gaul</groupId><artifactId>s3proxy</artifactId><version>2.6.0</version></artifactItem>
-                <artifactItem><groupId>org.apache.jclouds</groupId><artifactId>jclouds-core</artifactId><version>2.7.0</version></artifactItem>
-                <artifactItem><groupId>org.apache.jclouds</groupId><artifactId>jclouds-blobstore</artifactId><version>2.7.0</version></artifactItem>
-                <artifactItem><groupId>org.apache.jclouds.driver</groupId><artifactId>jclouds-slf4j</artifactId><version>2.7.0</version></artifactItem>
-                <artifactItem><groupId>org.apache.jclouds.api</groupId><artifactId>s3</artifactId><version>2.7.0</version></artifactItem>
-                <artifactItem><groupId>org.apache.jclouds.api</groupId><artifactId>oauth</artifactId><version>2.7.0</version></artifactItem>
-                <artifactItem><groupId>org.apache.jclouds.api</groupId><artifactId>openstack-swift</artifactId><version>2.7.0</version></artifactItem>
-                <artifactItem><groupId>org.apache.jclouds.provider</groupId><artifactId>azureblob</artifactId><version>2.7.0</version></artifactItem>
-                <artifactItem><groupId>com.google.inject</groupId><artifactId>guice</artifactId><version>7.0.0</version></artifactItem>
-                <artifactItem><groupId>com.google.inject.extensions</groupId><artifactId>guice-assistedinject</artifactId><version>7.0.0</version></artifactItem>
-                <artifactItem><groupId>aopalliance</groupId><artifactId>aopalliance</artifactId><version>1.0</version></artifactItem>
-                <artifactItem><groupId>jakarta.inject</groupId><artifactId>jakarta.inject-api</artifactId><version>2.0.1</version></artifactItem>
-                <artifactItem><groupId>jakarta.annotation</groupId><artifactId>jakarta.annotation-api</artifactId><version>2.0.0</version></artifactItem>
-                <artifactItem><groupId>jakarta.xml.bind</groupId><artifactId>jakarta.xml.bind-api</artifactId><version>4.0.2</version></artifactItem>
-                <artifactItem><groupId>org.eclipse.jetty.toolchain</groupId><artifactId>jetty-jakarta-servlet-api</artifactId><version>5.0.2</version></artifactItem>
-                <artifactItem><groupId>com.google.jimfs</groupId><artifactId>jimfs</artifactId><version>1.3.0</version></artifactItem>
+                <artifactItem><groupId>org.gaul</groupId><artifactId>s3proxy</artifactId><version>4.4.0</version></artifactItem>
                 <artifactItem><groupId>args4j</groupId><artifactId>args4j</artifactId><version>2.37</version></artifactItem>
-                <artifactItem><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-xml</artifactId><version>2.18.2</version></artifactItem>
-                <artifactItem><groupId>com.fasterxml.woodstox</groupId><artifactId>woodstox-core</artifactId><version>7.0.0</version></artifactItem>
-                <artifactItem><groupId>org.codehaus.woodstox</groupId><artifactId>stax2-api</artifactId><version>4.2.2</version></artifactItem>
+                <artifactItem><groupId>com.google.jimfs</groupId><artifactId>jimfs</artifactId><version>1.3.2</version></artifactItem>
+                <artifactItem><groupId>tools.jackson.core</groupId><artifactId>jackson-core</artifactId><version>3.3.1</version></artifactItem>
+                <artifactItem><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>3.3.1</version></artifactItem>
+                <artifactItem><groupId>tools.jackson.dataformat</groupId><artifactId>jackson-dataformat-xml</artifactId><version>3.3.1</version></artifactItem>
+                <artifactItem><groupId>com.fasterxml.woodstox</groupId><artifactId>woodstox-core</artifactId><version>7.4.0</version></artifactItem>
+                <artifactItem><groupId>org.codehaus.woodstox</groupId><artifactId>stax2-api</artifactId><version>4.4.0</version></artifactItem>
+                <artifactItem><groupId>jakarta.servlet</groupId><artifactId>jakarta.servlet-api</artifactId><version>6.0.0</version></artifactItem>
+                <artifactItem><groupId>org.eclipse.jetty.ee10</groupId><artifactId>jetty-ee10-servlet</artifactId><version>${jetty.version}</version></artifactItem>
+                <artifactItem><groupId>org.eclipse.jetty</groupId><artifactId>jetty-security</artifactId><version>${jetty.version}</version></artifactItem>
+                <artifactItem><groupId>org.eclipse.jetty</groupId><artifactId>jetty-session</artifactId><version>${jetty.version}</version></artifactItem>
+                <artifactItem><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-api</artifactId><version>1.69.1</version></artifactItem>
+                <artifactItem><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-common</artifactId><version>1.69.1</version></artifactItem>
+                <artifactItem><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-context</artifactId><version>1.69.1</version></artifactItem>
               </artifactItems>
             </configuration>
           </execution>
@@ -180,8 +174,8 @@
       <plugin>
         <artifactId>maven-antrun-plugin</artifactId><version>3.2.0</version>
         <executions>
-          <!-- picocli is published as classes for Java 5, which Java 17 takes into no archive: each command would parse
-               and verify them anew. So the distribution has the same source, compiled for Java 17. -->
+          <!-- picocli is published as classes for Java 5, which Java does not link in an archive: each command would
+               verify them anew. So the distribution has the same source, compiled for our release of Java. -->
           <execution>
             <id>picocli</id>
             <phase>package</phase>

@@ -34,7 +34,7 @@ public final class S3Server implements AutoCloseable {
                         "s3proxy.authorization=aws-v2-or-v4",
                         "s3proxy.identity=key",
                         "s3proxy.credential=secret",
-                        "jclouds.provider=transient-nio2",
+                        "jclouds.provider=transient",
                         "jclouds.identity=unused",
                         "jclouds.credential=unused"));
         process =

@@ -77,7 +77,7 @@ public final class KeepRule {
     private void keep(List<BackupManifest> alike, Set<BackupManifest> kept) {
         List<BackupManifest> whole =
                 alike.stream().filter(backup -> backup.missing().isEmpty()).toList();
-        int newest = whole.isEmpty() ? 0 : alike.indexOf(whole.get(whole.size() - 1));
+        int newest = whole.isEmpty() ? 0 : alike.indexOf(whole.getLast());
         kept.addAll(alike.subList(newest, alike.size()));
         for (Part part : parts) {
             Set<Object> periods = new HashSet<>();

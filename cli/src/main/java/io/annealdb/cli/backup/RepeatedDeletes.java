@@ -54,7 +54,7 @@ final class RepeatedDeletes {
             List<byte[]> deletes = known(context, ArrayList::new);
             if (!in.hasToken(JsonToken.VALUE_NUMBER_INT)) {
                 deletes.add(in.getBinaryValue());
-                return deletes.get(deletes.size() - 1);
+                return deletes.getLast();
             }
             int number = in.getIntValue();
             if (number < 0 || number >= deletes.size()) {

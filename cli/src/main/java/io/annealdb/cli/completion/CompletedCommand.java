@@ -95,7 +95,7 @@ public record CompletedCommand(
     }
 
     String name() {
-        return words.get(words.size() - 1);
+        return words.getLast();
     }
 
     private static boolean isShown(CommandLine command) {

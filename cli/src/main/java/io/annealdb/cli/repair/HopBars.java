@@ -58,7 +58,7 @@ public final class HopBars {
         List<RepairReport.Shard> open = Each.filter(shards, shard -> hasHop(shard, OPEN));
         RepairReport.Shard shard =
                 Each.first(open, some -> hasHop(some, RUNNING))
-                        .orElse(open.isEmpty() ? shards.get(shards.size() - 1) : open.get(0));
+                        .orElse(open.isEmpty() ? shards.getLast() : open.get(0));
         int number = Math.min(shards.size() - open.size() + 1, shards.size());
         drawn.add(
                 lines.styled(Style.BOLD, name(job) + " " + job.state())

@@ -94,7 +94,7 @@ final class RemoteQuestions {
             requests.add(new ArrayList<>());
             textLength = 0;
         }
-        requests.get(requests.size() - 1).add(question);
+        requests.getLast().add(question);
         textLength += length;
     }
 

@@ -132,7 +132,7 @@ public record Page<T extends Page.Name<T>>(List<T> names, boolean more) {
             if (wanted.isBefore(name) || isLeftOut(name)) {
                 return;
             }
-            T before = names.isEmpty() ? null : names.get(names.size() - 1);
+            T before = names.isEmpty() ? null : names.getLast();
             if (before == null || name.compareTo(before) <= 0) {
                 sortedBytes = 0;
             } else if (sortedBytes >= wanted.bytesMax()) {

@@ -358,7 +358,7 @@ public final class Rows {
         /** Stamps that ascend, as those of one series do, are not hashed. */
         public int stamp(Stamp stamp) {
             if (stampIndex.isEmpty()) {
-                int order = stamps.isEmpty() ? 1 : stamp.compareTo(stamps.get(stamps.size() - 1));
+                int order = stamps.isEmpty() ? 1 : stamp.compareTo(stamps.getLast());
                 if (order > 0) {
                     stamps.add(stamp);
                 }

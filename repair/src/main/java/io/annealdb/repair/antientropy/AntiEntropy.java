@@ -82,18 +82,20 @@ public final class AntiEntropy {
         watchClosed(now);
         List<AntiEntropyPlan.Known> known = promise(facts, settings, now);
         Step step = new AntiEntropyPlan(settings, now, known, cluster.jobs()).next();
-        if (step instanceof Step.Look look) {
-            lookInBatches(look.shards().stream().map(facts::get).toList(), settings);
-        } else if (step instanceof Step.Start start) {
-            start(start, now);
-        } else if (step instanceof Step.Stop stop) {
-            jobs.stop(stop.reason());
-        } else if (step instanceof Step.Rest rest) {
-            Duration left = Duration.between(now, rest.until());
-            // The end of a job makes room for the next one.
-            int ticks =
-                    cluster.jobs() > 0 ? 1 : Math.min(TICKS_MAX, 1 + facts.size() / SHARDS_A_TICK);
-            return ticks == 1 && left.compareTo(TICK) < 0 ? left : TICK.multipliedBy(ticks);
+        switch (step) {
+            case Step.Look look ->
+                    lookInBatches(look.shards().stream().map(facts::get).toList(), settings);
+            case Step.Start start -> start(start, now);
+            case Step.Stop stop -> jobs.stop(stop.reason());
+            case Step.Rest rest -> {
+                Duration left = Duration.between(now, rest.until());
+                // The end of a job makes room for the next one.
+                int ticks =
+                        cluster.jobs() > 0
+                                ? 1
+                                : Math.min(TICKS_MAX, 1 + facts.size() / SHARDS_A_TICK);
+                return ticks == 1 && left.compareTo(TICK) < 0 ? left : TICK.multipliedBy(ticks);
+            }
         }
         return Duration.ZERO;
     }

@@ -30,7 +30,7 @@ final class DeleteExchange {
         Answer.DeleteIds page = first;
         theirs.addAll(page.ids());
         while (page.more() && !page.ids().isEmpty()) {
-            long last = page.ids().get(page.ids().size() - 1);
+            long last = page.ids().getLast();
             page = talk.ask(new Question.DeleteIds(last), Answer.DeleteIds.class);
             theirs.addAll(page.ids());
         }

@@ -113,10 +113,7 @@ final class StampExchange {
                         asked.stream().mapToLong(cell -> 1L << cell.bucket()).sum(),
                         sample.slices(),
                         (int) stampsMax);
-        nextBucket =
-                compare(asked, scope)
-                        ? asked.get(asked.size() - 1).bucket() + 1
-                        : GridGeometry.BUCKETS;
+        nextBucket = compare(asked, scope) ? asked.getLast().bucket() + 1 : GridGeometry.BUCKETS;
     }
 
     /** False if these cells cannot be compared so; then others of the window hardly can. */

@@ -62,7 +62,7 @@ public record ShardRepair(
 
     /** Whether the last ring was gone to its end, whatever the roots were then. */
     public boolean ringClosed() {
-        return !hops.isEmpty() && hops.get(hops.size() - 1).phase().finished();
+        return !hops.isEmpty() && hops.getLast().phase().finished();
     }
 
     /**

@@ -32,64 +32,79 @@ public final class AnswerCodec {
     private AnswerCodec() {}
 
     public static byte[] encode(Answer answer) {
-        if (answer instanceof Answer.Equal equal) {
-            ByteWriter out = MessageHead.begin(EQUAL, 16);
-            out.writeByte(equal.health().ordinal());
-            return out.toBytes();
-        } else if (answer instanceof Answer.SettledDiffers differ) {
-            ByteWriter out = MessageHead.begin(SETTLED_DIFFERS, 64);
-            differ.settled().write(out);
-            return out.toBytes();
-        } else if (answer instanceof Answer.DeletesDiffer differ) {
-            ByteWriter out = MessageHead.begin(DELETES_DIFFER, 1024);
-            out.writeByte(differ.health().ordinal());
-            out.writeUnsigned(differ.values());
-            differ.settled().write(out);
-            writeIds(out, differ.page());
-            return out.toBytes();
-        } else if (answer instanceof Answer.ContentDiffers differ) {
-            ByteWriter out = MessageHead.begin(CONTENT_DIFFERS, 1100);
-            out.writeByte(
-                    differ.health().ordinal()
-                            | Capability.bits(differ.capabilities(), each -> each.answerBit));
-            out.writeUnsigned(differ.values());
-            writeFilled(out, differ.windows());
-            writeFilled(out, differ.buckets());
-            return out.toBytes();
-        } else if (answer instanceof Answer.DeleteIds ids) {
-            ByteWriter out = MessageHead.begin(DELETE_IDS, 1024);
-            writeIds(out, ids);
-            return out.toBytes();
-        } else if (answer instanceof Answer.Deletes deletes) {
-            ByteWriter out = MessageHead.begin(DELETES, 1024);
-            out.writeUnsigned(deletes.bodies().size());
-            deletes.bodies().forEach(out::writeBlock);
-            return out.toBytes();
-        } else if (answer instanceof Answer.Cells cells) {
-            ByteWriter out = MessageHead.begin(CELLS, 16 + cells.cells().size() * 11);
-            out.writeUnsigned(cells.cells().size());
-            cells.cells().forEach(sum -> writeSum(out, sum));
-            return out.toBytes();
-        } else if (answer instanceof Answer.Series series) {
-            return encode(series);
-        } else if (answer instanceof Answer.Symbols symbols) {
-            ByteWriter out =
-                    MessageHead.begin(SYMBOLS, 16 + symbols.symbols().size() * Sketch.SYMBOL_BYTES);
-            symbols.symbols().write(out);
-            return out.toBytes();
-        } else if (answer instanceof Answer.Subcells subcells) {
-            ByteWriter out =
-                    MessageHead.begin(
-                            SUBCELLS, 16 + subcells.symbols().size() * Sketch.SYMBOL_BYTES);
-            out.writeByte(subcells.bits());
-            subcells.symbols().write(out);
-            return out.toBytes();
-        } else if (answer instanceof Answer.Stamps stamps) {
-            ByteWriter out = MessageHead.begin(STAMPS, 4096);
-            StampsCodec.write(out, stamps);
-            return out.toBytes();
+        switch (answer) {
+            case Answer.Equal equal -> {
+                ByteWriter out = MessageHead.begin(EQUAL, 16);
+                out.writeByte(equal.health().ordinal());
+                return out.toBytes();
+            }
+            case Answer.SettledDiffers differ -> {
+                ByteWriter out = MessageHead.begin(SETTLED_DIFFERS, 64);
+                differ.settled().write(out);
+                return out.toBytes();
+            }
+            case Answer.DeletesDiffer differ -> {
+                ByteWriter out = MessageHead.begin(DELETES_DIFFER, 1024);
+                out.writeByte(differ.health().ordinal());
+                out.writeUnsigned(differ.values());
+                differ.settled().write(out);
+                writeIds(out, differ.page());
+                return out.toBytes();
+            }
+            case Answer.ContentDiffers differ -> {
+                ByteWriter out = MessageHead.begin(CONTENT_DIFFERS, 1100);
+                out.writeByte(
+                        differ.health().ordinal()
+                                | Capability.bits(differ.capabilities(), each -> each.answerBit));
+                out.writeUnsigned(differ.values());
+                writeFilled(out, differ.windows());
+                writeFilled(out, differ.buckets());
+                return out.toBytes();
+            }
+            case Answer.DeleteIds ids -> {
+                ByteWriter out = MessageHead.begin(DELETE_IDS, 1024);
+                writeIds(out, ids);
+                return out.toBytes();
+            }
+            case Answer.Deletes deletes -> {
+                ByteWriter out = MessageHead.begin(DELETES, 1024);
+                out.writeUnsigned(deletes.bodies().size());
+                deletes.bodies().forEach(out::writeBlock);
+                return out.toBytes();
+            }
+            case Answer.Cells cells -> {
+                ByteWriter out = MessageHead.begin(CELLS, 16 + cells.cells().size() * 11);
+                out.writeUnsigned(cells.cells().size());
+                cells.cells().forEach(sum -> writeSum(out, sum));
+                return out.toBytes();
+            }
+            case Answer.Series series -> {
+                return encode(series);
+            }
+            case Answer.Symbols symbols -> {
+                ByteWriter out =
+                        MessageHead.begin(
+                                SYMBOLS, 16 + symbols.symbols().size() * Sketch.SYMBOL_BYTES);
+                symbols.symbols().write(out);
+                return out.toBytes();
+            }
+            case Answer.Subcells subcells -> {
+                ByteWriter out =
+                        MessageHead.begin(
+                                SUBCELLS, 16 + subcells.symbols().size() * Sketch.SYMBOL_BYTES);
+                out.writeByte(subcells.bits());
+                subcells.symbols().write(out);
+                return out.toBytes();
+            }
+            case Answer.Stamps stamps -> {
+                ByteWriter out = MessageHead.begin(STAMPS, 4096);
+                StampsCodec.write(out, stamps);
+                return out.toBytes();
+            }
+            case Answer.Leaves leaves -> {
+                return LeafAnswerCodec.encode(MessageHead.begin(LEAVES, 1024), leaves);
+            }
         }
-        return LeafAnswerCodec.encode(MessageHead.begin(LEAVES, 1024), (Answer.Leaves) answer);
     }
 
     private static byte[] encode(Answer.Series series) {

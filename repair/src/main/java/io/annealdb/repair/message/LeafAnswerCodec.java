@@ -68,55 +68,59 @@ public final class LeafAnswerCodec {
 
     private static void write(
             ByteWriter out, LeafAnswer answer, PointKeysCodec points, ShapeTable shapes) {
-        if (answer instanceof LeafAnswer.Keys keys) {
-            out.writeByte(keys.sum().isPresent() ? KEYS_AND_SUM : KEYS);
-            points.write(out, keys.keys(), shapes);
-            keys.sum().ifPresent(out::writeLong);
-        } else if (answer instanceof LeafAnswer.Checks checks) {
-            out.writeByte(CHECKS);
-            out.writeBlock(checks.checks());
-        } else if (answer instanceof LeafAnswer.Symbols symbols) {
-            out.writeByte(SYMBOLS);
-            symbols.symbols().write(out);
-        } else if (answer instanceof LeafAnswer.Versions versions) {
-            out.writeByte(VERSIONS);
-            out.writeLong(versions.restSum());
-            VersionsCodec.write(out, versions.values());
-        } else if (answer instanceof LeafAnswer.OneSided sided) {
-            out.writeByte(sided.below() ? ALL_BELOW : ALL_ABOVE);
-            out.writeLong(sided.restSum());
-        } else if (answer instanceof LeafAnswer.VersionsAt versions) {
-            out.writeByte(VERSIONS_AT);
-            points.write(out, versions.present(), shapes);
-            VersionsCodec.write(out, versions.values());
-        } else if (answer instanceof LeafAnswer.Slices slices) {
-            out.writeByte(SLICES);
-            out.writeUnsigned(slices.slices().size());
-            slices.slices().forEach(sum -> AnswerCodec.writeSum(out, sum));
-        } else if (answer instanceof LeafAnswer.TooLarge large) {
-            out.writeByte(TOO_LARGE);
-            out.writeUnsigned(large.values());
-        } else {
-            out.writeByte(SEND_ALL);
+        switch (answer) {
+            case LeafAnswer.Keys keys -> {
+                out.writeByte(keys.sum().isPresent() ? KEYS_AND_SUM : KEYS);
+                points.write(out, keys.keys(), shapes);
+                keys.sum().ifPresent(out::writeLong);
+            }
+            case LeafAnswer.Checks checks -> {
+                out.writeByte(CHECKS);
+                out.writeBlock(checks.checks());
+            }
+            case LeafAnswer.Symbols symbols -> {
+                out.writeByte(SYMBOLS);
+                symbols.symbols().write(out);
+            }
+            case LeafAnswer.Versions versions -> {
+                out.writeByte(VERSIONS);
+                out.writeLong(versions.restSum());
+                VersionsCodec.write(out, versions.values());
+            }
+            case LeafAnswer.OneSided sided -> {
+                out.writeByte(sided.below() ? ALL_BELOW : ALL_ABOVE);
+                out.writeLong(sided.restSum());
+            }
+            case LeafAnswer.VersionsAt versions -> {
+                out.writeByte(VERSIONS_AT);
+                points.write(out, versions.present(), shapes);
+                VersionsCodec.write(out, versions.values());
+            }
+            case LeafAnswer.Slices slices -> {
+                out.writeByte(SLICES);
+                out.writeUnsigned(slices.slices().size());
+                slices.slices().forEach(sum -> AnswerCodec.writeSum(out, sum));
+            }
+            case LeafAnswer.TooLarge large -> {
+                out.writeByte(TOO_LARGE);
+                out.writeUnsigned(large.values());
+            }
+            case LeafAnswer.SendAll _ -> out.writeByte(SEND_ALL);
         }
     }
 
     /** About so many bytes an answer takes, at most; regular keys take far less. */
     public static long bytesAbout(LeafAnswer answer) {
-        if (answer instanceof LeafAnswer.Keys keys) {
-            return keys.keys().size() * 4L;
-        } else if (answer instanceof LeafAnswer.Checks checks) {
-            return checks.checks().length;
-        } else if (answer instanceof LeafAnswer.Symbols symbols) {
-            return symbols.symbols().size() * (long) Sketch.SYMBOL_BYTES;
-        } else if (answer instanceof LeafAnswer.Versions versions) {
-            return versions.values().size() * 8L;
-        } else if (answer instanceof LeafAnswer.VersionsAt versions) {
-            return versions.values().size() * 12L;
-        } else if (answer instanceof LeafAnswer.Slices slices) {
-            return slices.slices().size() * 11L;
-        }
-        return 1;
+        return switch (answer) {
+            case LeafAnswer.Keys keys -> keys.keys().size() * 4L;
+            case LeafAnswer.Checks checks -> checks.checks().length;
+            case LeafAnswer.Symbols symbols ->
+                    symbols.symbols().size() * (long) Sketch.SYMBOL_BYTES;
+            case LeafAnswer.Versions versions -> versions.values().size() * 8L;
+            case LeafAnswer.VersionsAt versions -> versions.values().size() * 12L;
+            case LeafAnswer.Slices slices -> slices.slices().size() * 11L;
+            case LeafAnswer.OneSided _, LeafAnswer.TooLarge _, LeafAnswer.SendAll _ -> 1;
+        };
     }
 
     /**

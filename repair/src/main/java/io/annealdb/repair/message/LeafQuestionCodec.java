@@ -66,38 +66,37 @@ final class LeafQuestionCodec {
     }
 
     private static int kind(LeafQuestion question) {
-        if (question instanceof LeafQuestion.Keys keys) {
-            return keys.keyHash().isPresent() ? KEYS : OTHER_KEYS;
-        } else if (question instanceof LeafQuestion.Checks) {
-            return CHECKS;
-        } else if (question instanceof LeafQuestion.Symbols) {
-            return SYMBOLS;
-        } else if (question instanceof LeafQuestion.Versions) {
-            return VERSIONS;
-        }
-        return question instanceof LeafQuestion.VersionsAt ? VERSIONS_AT : SLICES;
+        return switch (question) {
+            case LeafQuestion.Keys keys -> keys.keyHash().isPresent() ? KEYS : OTHER_KEYS;
+            case LeafQuestion.Checks _ -> CHECKS;
+            case LeafQuestion.Symbols _ -> SYMBOLS;
+            case LeafQuestion.Versions _ -> VERSIONS;
+            case LeafQuestion.VersionsAt _ -> VERSIONS_AT;
+            case LeafQuestion.Slices _ -> SLICES;
+        };
     }
 
     private static void writeRest(ByteWriter out, LeafQuestion question) {
-        if (question instanceof LeafQuestion.Keys keys) {
-            keys.keyHash().ifPresent(out::writeInt);
-        } else if (question instanceof LeafQuestion.Checks checks) {
-            out.writeUnsigned(checks.attempt());
-        } else if (question instanceof LeafQuestion.Symbols symbols) {
-            out.writeUnsigned(symbols.from());
-            out.writeUnsigned(symbols.count());
-        } else if (question instanceof LeafQuestion.Versions versions) {
-            writeClasses(out, versions.classes());
-            versions.own()
-                    .ifPresent(own -> {
-                        write(out, own.low());
-                        write(out, own.high());
-                    });
-        } else if (question instanceof LeafQuestion.VersionsAt at) {
-            out.writeUnsigned(at.times().length);
-            Runs.write(out, at.times(), at.times().length);
-        } else if (question instanceof LeafQuestion.Slices slices) {
-            out.writeByte(slices.log());
+        switch (question) {
+            case LeafQuestion.Keys keys -> keys.keyHash().ifPresent(out::writeInt);
+            case LeafQuestion.Checks checks -> out.writeUnsigned(checks.attempt());
+            case LeafQuestion.Symbols symbols -> {
+                out.writeUnsigned(symbols.from());
+                out.writeUnsigned(symbols.count());
+            }
+            case LeafQuestion.Versions versions -> {
+                writeClasses(out, versions.classes());
+                versions.own()
+                        .ifPresent(own -> {
+                            write(out, own.low());
+                            write(out, own.high());
+                        });
+            }
+            case LeafQuestion.VersionsAt at -> {
+                out.writeUnsigned(at.times().length);
+                Runs.write(out, at.times(), at.times().length);
+            }
+            case LeafQuestion.Slices slices -> out.writeByte(slices.log());
         }
     }
 

@@ -40,97 +40,112 @@ public final class QuestionCodec {
     private QuestionCodec() {}
 
     public static byte[] encode(Question question) {
-        if (question instanceof Question.Compare compare) {
-            ByteWriter out = MessageHead.begin(COMPARE, 64);
-            boolean settled = !compare.settled().equals(SettledCells.NONE);
-            boolean hashed = compare.settledHash() != 0;
-            out.writeByte(
-                    (compare.contentOnly() ? CONTENT_ONLY : 0)
-                            | (settled ? SETTLED : 0)
-                            | (hashed ? SETTLED_HASH : 0)
-                            | Capability.bits(compare.capabilities(), each -> each.questionBit));
-            out.writeUnsigned(compare.salt());
-            CellDigest content = compare.root().content();
-            out.writeLong(content.low());
-            out.writeLong(content.high());
-            out.writeLong(content.version());
-            out.writeUnsigned(content.values());
-            out.writeLong(compare.root().deletes());
-            if (settled) {
-                compare.settled().write(out);
+        switch (question) {
+            case Question.Compare compare -> {
+                ByteWriter out = MessageHead.begin(COMPARE, 64);
+                boolean settled = !compare.settled().equals(SettledCells.NONE);
+                boolean hashed = compare.settledHash() != 0;
+                out.writeByte(
+                        (compare.contentOnly() ? CONTENT_ONLY : 0)
+                                | (settled ? SETTLED : 0)
+                                | (hashed ? SETTLED_HASH : 0)
+                                | Capability.bits(
+                                        compare.capabilities(), each -> each.questionBit));
+                out.writeUnsigned(compare.salt());
+                CellDigest content = compare.root().content();
+                out.writeLong(content.low());
+                out.writeLong(content.high());
+                out.writeLong(content.version());
+                out.writeUnsigned(content.values());
+                out.writeLong(compare.root().deletes());
+                if (settled) {
+                    compare.settled().write(out);
+                }
+                if (hashed) {
+                    out.writeLong(compare.settledHash());
+                }
+                return out.toBytes();
             }
-            if (hashed) {
-                out.writeLong(compare.settledHash());
+            case Question.DeleteIds ids -> {
+                ByteWriter out = MessageHead.begin(DELETE_IDS, 16);
+                out.writeLong(ids.after());
+                return out.toBytes();
             }
-            return out.toBytes();
-        } else if (question instanceof Question.DeleteIds ids) {
-            ByteWriter out = MessageHead.begin(DELETE_IDS, 16);
-            out.writeLong(ids.after());
-            return out.toBytes();
-        } else if (question instanceof Question.Deletes deletes) {
-            ByteWriter out = MessageHead.begin(DELETES, 1024);
-            out.writeUnsigned(deletes.wanted().size());
-            deletes.wanted().forEach(out::writeLong);
-            out.writeUnsigned(deletes.bodies().size());
-            deletes.bodies().forEach(out::writeBlock);
-            return out.toBytes();
-        } else if (question instanceof Question.Cells cells) {
-            ByteWriter out = MessageHead.begin(CELLS, 32);
-            out.writeUnsigned(cells.salt());
-            out.writeLong(cells.windows());
-            out.writeLong(cells.buckets());
-            return out.toBytes();
-        } else if (question instanceof Question.Series series) {
-            ByteWriter out = MessageHead.begin(SERIES, 16 + series.cells().size() * 2);
-            out.writeUnsigned(series.salt());
-            write(out, series.cells());
-            return out.toBytes();
-        } else if (question instanceof Question.SeriesSymbols symbols) {
-            ByteWriter out = MessageHead.begin(SERIES_SYMBOLS, 16 + symbols.cells().size() * 2);
-            out.writeUnsigned(symbols.salt());
-            out.writeUnsigned(symbols.from());
-            out.writeUnsigned(symbols.count());
-            write(out, symbols.cells());
-            return out.toBytes();
-        } else if (question instanceof Question.SubcellSymbols symbols) {
-            ByteWriter out = MessageHead.begin(SUBCELL_SYMBOLS, 64);
-            out.writeUnsigned(symbols.salt());
-            out.writeUnsigned(symbols.from());
-            out.writeUnsigned(symbols.count());
-            out.writeByte(symbols.bits());
-            symbols.cells().write(out);
-            return out.toBytes();
-        } else if (question instanceof Question.Narrow narrow) {
-            ByteWriter out = MessageHead.begin(NARROW, 1024);
-            narrow.subcells().write(out);
-            return out.toBytes();
-        } else if (question instanceof Question.CellSlices slices) {
-            ByteWriter out = MessageHead.begin(CELL_SLICES, 16);
-            out.writeUnsigned(slices.salt());
-            out.writeUnsigned(slices.cell().index());
-            return out.toBytes();
-        } else if (question instanceof Question.CellRest rest) {
-            ByteWriter out = MessageHead.begin(CELL_REST, 16);
-            out.writeUnsigned(rest.salt());
-            out.writeUnsigned(rest.cell().index());
-            out.writeLong(rest.slices().bits());
-            return out.toBytes();
-        } else if (question instanceof Question.InSlices sliced) {
-            byte[] inner = encode(sliced.question());
-            ByteWriter out = MessageHead.begin(IN_SLICES, 16 + inner.length);
-            out.writeLong(sliced.slices().bits());
-            out.writeBlock(inner);
-            return out.toBytes();
-        } else if (question instanceof Question.Stamps stamps) {
-            ByteWriter out = MessageHead.begin(STAMPS, 32);
-            StampsCodec.write(out, stamps);
-            return out.toBytes();
+            case Question.Deletes deletes -> {
+                ByteWriter out = MessageHead.begin(DELETES, 1024);
+                out.writeUnsigned(deletes.wanted().size());
+                deletes.wanted().forEach(out::writeLong);
+                out.writeUnsigned(deletes.bodies().size());
+                deletes.bodies().forEach(out::writeBlock);
+                return out.toBytes();
+            }
+            case Question.Cells cells -> {
+                ByteWriter out = MessageHead.begin(CELLS, 32);
+                out.writeUnsigned(cells.salt());
+                out.writeLong(cells.windows());
+                out.writeLong(cells.buckets());
+                return out.toBytes();
+            }
+            case Question.Series series -> {
+                ByteWriter out = MessageHead.begin(SERIES, 16 + series.cells().size() * 2);
+                out.writeUnsigned(series.salt());
+                write(out, series.cells());
+                return out.toBytes();
+            }
+            case Question.SeriesSymbols symbols -> {
+                ByteWriter out = MessageHead.begin(SERIES_SYMBOLS, 16 + symbols.cells().size() * 2);
+                out.writeUnsigned(symbols.salt());
+                out.writeUnsigned(symbols.from());
+                out.writeUnsigned(symbols.count());
+                write(out, symbols.cells());
+                return out.toBytes();
+            }
+            case Question.SubcellSymbols symbols -> {
+                ByteWriter out = MessageHead.begin(SUBCELL_SYMBOLS, 64);
+                out.writeUnsigned(symbols.salt());
+                out.writeUnsigned(symbols.from());
+                out.writeUnsigned(symbols.count());
+                out.writeByte(symbols.bits());
+                symbols.cells().write(out);
+                return out.toBytes();
+            }
+            case Question.Narrow narrow -> {
+                ByteWriter out = MessageHead.begin(NARROW, 1024);
+                narrow.subcells().write(out);
+                return out.toBytes();
+            }
+            case Question.CellSlices slices -> {
+                ByteWriter out = MessageHead.begin(CELL_SLICES, 16);
+                out.writeUnsigned(slices.salt());
+                out.writeUnsigned(slices.cell().index());
+                return out.toBytes();
+            }
+            case Question.CellRest rest -> {
+                ByteWriter out = MessageHead.begin(CELL_REST, 16);
+                out.writeUnsigned(rest.salt());
+                out.writeUnsigned(rest.cell().index());
+                out.writeLong(rest.slices().bits());
+                return out.toBytes();
+            }
+            case Question.InSlices sliced -> {
+                byte[] inner = encode(sliced.question());
+                ByteWriter out = MessageHead.begin(IN_SLICES, 16 + inner.length);
+                out.writeLong(sliced.slices().bits());
+                out.writeBlock(inner);
+                return out.toBytes();
+            }
+            case Question.Stamps stamps -> {
+                ByteWriter out = MessageHead.begin(STAMPS, 32);
+                StampsCodec.write(out, stamps);
+                return out.toBytes();
+            }
+            case Question.Leaves leaves -> {
+                ByteWriter out = MessageHead.begin(LEAVES, 16 + leaves.leaves().size() * 12);
+                out.writeUnsigned(leaves.salt());
+                LeafQuestionCodec.write(out, leaves.leaves());
+                return out.toBytes();
+            }
         }
-        Question.Leaves leaves = (Question.Leaves) question;
-        ByteWriter out = MessageHead.begin(LEAVES, 16 + leaves.leaves().size() * 12);
-        out.writeUnsigned(leaves.salt());
-        LeafQuestionCodec.write(out, leaves.leaves());
-        return out.toBytes();
     }
 
     /**

@@ -203,7 +203,7 @@ public final class RingPreview {
                 inPart.clear();
                 inPart.add(leaf.series);
             }
-            parts.get(parts.size() - 1).add(leaf);
+            parts.getLast().add(leaf);
         }
         return parts;
     }

@@ -97,6 +97,6 @@ final class MeasurementParser {
         for (String name : names.subList(0, names.size() - 1)) {
             out.append(name.isEmpty() ? "" : Text.quotedIdent(name)).append('.');
         }
-        return out.append(names.get(names.size() - 1)).toString();
+        return out.append(names.getLast()).toString();
     }
 }

@@ -47,7 +47,7 @@ record CallBinder(long interval, boolean tagsHaveRows) {
         List<ColumnRef> per = new ArrayList<>();
         double parameter = 0;
         if (arguments.size() > 1) {
-            Expr last = arguments.get(arguments.size() - 1);
+            Expr last = arguments.getLast();
             parameter = ((Number) RowExpr.constant(last)).doubleValue();
             arguments
                     .subList(1, arguments.size() - 1)

@@ -251,7 +251,7 @@ final class CallRules {
                             + ", expected at least 2, got "
                             + arguments.size());
         }
-        Expr last = arguments.get(arguments.size() - 1);
+        Expr last = arguments.getLast();
         if (!(last instanceof Expr.IntegerLiteral count)) {
             throw new QueryException(
                     "expected integer as last argument in " + name + "(), found " + last);

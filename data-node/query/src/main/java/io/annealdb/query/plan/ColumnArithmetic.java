@@ -85,7 +85,7 @@ public final class ColumnArithmetic {
 
     public static Column of(MathFunction function, List<Column> arguments, int rows) {
         Column x = arguments.get(0);
-        Column y = arguments.get(arguments.size() - 1);
+        Column y = arguments.getLast();
         if (!isNumeric(x) || !isNumeric(y)) {
             return Column.MISSING;
         }

@@ -63,7 +63,7 @@ public final class BufferedAnswer {
                 bytes = withRun;
                 all.add(new InMemory(run));
             } else {
-                boolean known = !all.isEmpty() && all.get(all.size() - 1).series() == run.series();
+                boolean known = !all.isEmpty() && all.getLast().series() == run.series();
                 bytes += SPILLED_BYTES + (known ? 0 : run.series().heapBytes());
                 all.add(write(run, block));
             }

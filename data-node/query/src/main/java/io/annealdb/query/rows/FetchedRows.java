@@ -39,7 +39,7 @@ final class FetchedRows implements SeriesSource {
     public List<SeriesKey> series(SeriesPredicate predicate) {
         List<SeriesKey> series = new ArrayList<>();
         for (SeriesColumns run : runs(predicate)) {
-            if (series.isEmpty() || !series.get(series.size() - 1).equals(run.series())) {
+            if (series.isEmpty() || !series.getLast().equals(run.series())) {
                 series.add(run.series());
             }
         }

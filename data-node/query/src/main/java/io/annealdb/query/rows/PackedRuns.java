@@ -89,7 +89,7 @@ final class PackedRuns {
     }
 
     private ByteBuffer roomFor(int length) {
-        ByteBuffer last = chunks.isEmpty() ? null : chunks.get(chunks.size() - 1);
+        ByteBuffer last = chunks.isEmpty() ? null : chunks.getLast();
         if (last != null && last.remaining() >= length) {
             return last;
         }

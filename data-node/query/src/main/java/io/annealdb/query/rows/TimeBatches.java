@@ -164,7 +164,7 @@ public final class TimeBatches implements OrderedRows {
             if (times.apply(shard).start() >= end) {
                 groups.add(new ArrayList<>());
             }
-            groups.get(groups.size() - 1).add(shard);
+            groups.getLast().add(shard);
             end = Math.max(end, times.apply(shard).end());
         }
         return ascending ? groups : Lists.reverse(groups);

@@ -118,10 +118,10 @@ final class FieldParts {
     private static List<Range> joined(List<Range> measurements, int slack) {
         List<Range> ranges = new ArrayList<>();
         for (Range next : measurements) {
-            if (ranges.isEmpty() || !ranges.get(ranges.size() - 1).fits(next, slack)) {
+            if (ranges.isEmpty() || !ranges.getLast().fits(next, slack)) {
                 ranges.add(new Range());
             }
-            ranges.get(ranges.size() - 1).add(next);
+            ranges.getLast().add(next);
         }
         return ranges;
     }

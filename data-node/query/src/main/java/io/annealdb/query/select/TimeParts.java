@@ -242,7 +242,7 @@ final class TimeParts {
         long min = filled.min;
         long max = filled.max;
         if (!parts.isEmpty()) {
-            Part last = parts.get(parts.size() - 1);
+            Part last = parts.getLast();
             if (what.times().ascending()) {
                 min = last.max + 1;
             } else {

@@ -45,7 +45,7 @@ final class TypeParts {
                 parts.add(new ArrayList<>());
                 types.clear();
             }
-            parts.get(parts.size() - 1).addAll(same);
+            parts.getLast().addAll(same);
             types.putAll(own);
         }
         return parts;

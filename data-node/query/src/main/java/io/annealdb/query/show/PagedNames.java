@@ -95,7 +95,7 @@ final class PagedNames<T extends Page.Name<T>> implements Iterator<T> {
     /** Passes over all names up to one, that one included; it need not be there. */
     void skip(T last) {
         List<T> names = page.names();
-        if (page.more() && names.get(names.size() - 1).compareTo(last) <= 0) {
+        if (page.more() && names.getLast().compareTo(last) <= 0) {
             read(last);
             return;
         }

@@ -109,7 +109,7 @@ final class HoltWinters implements Transformation {
             return false;
         }
         long first = points.get(0).time();
-        long last = points.get(points.size() - 1).time();
+        long last = points.getLast().time();
         long intervals = (rounded(last) - rounded(first)) / interval;
         if (intervals <= 0 || intervals + 1 < season) {
             return false;

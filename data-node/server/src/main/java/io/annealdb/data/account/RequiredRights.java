@@ -64,11 +64,12 @@ final class RequiredRights {
     private static List<Right> sources(List<? extends Source> sources, String database) {
         List<Right> rights = new ArrayList<>();
         for (Source source : sources) {
-            if (source instanceof Source.Measurement measurement) {
-                rights.addAll(on(Privilege.READ, or(measurement.database(), database)));
-            } else if (source instanceof Source.Subquery subquery) {
-                rights.addAll(select(subquery.select(), database));
-            }
+            rights.addAll(
+                    switch (source) {
+                        case Source.Measurement measurement ->
+                                on(Privilege.READ, or(measurement.database(), database));
+                        case Source.Subquery subquery -> select(subquery.select(), database);
+                    });
         }
         return rights;
     }

@@ -52,7 +52,7 @@ final class FoundSegments {
                         .toList();
         HintSegment before = null;
         for (HintSegment segment : found) {
-            boolean last = segment == found.get(found.size() - 1);
+            boolean last = segment == found.getLast();
             if ((last || !segment.recall()) && !examine(segment, last)) {
                 break;
             }

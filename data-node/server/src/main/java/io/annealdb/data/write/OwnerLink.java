@@ -149,7 +149,7 @@ public final class OwnerLink {
                         0,
                         () -> {
                             replies.addAll(peers.peer(owner).delete(targets));
-                            return replies.get(replies.size() - 1);
+                            return replies.getLast();
                         });
         if (replies.isEmpty()) {
             return Collections.nCopies(targets.size(), last);

@@ -41,7 +41,7 @@ final class FirstNames implements Names.Visitor {
             names.add(name);
             if (names.size() / 2 >= range.max()) {
                 names = new ArrayList<>(sorted());
-                last = names.size() == range.max() ? names.get(names.size() - 1) : null;
+                last = names.size() == range.max() ? names.getLast() : null;
             }
         }
         return true;

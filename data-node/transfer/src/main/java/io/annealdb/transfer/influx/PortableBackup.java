@@ -60,7 +60,7 @@ public final class PortableBackup implements History {
 
     @Override
     public Optional<InfluxMetaData> meta() throws IOException {
-        JsonNode newest = manifests.get(manifests.size() - 1);
+        JsonNode newest = manifests.getLast();
         Path file = folder.resolve(newest.path("meta").path("fileName").asText());
         InfluxPortableMeta packed = InfluxPortableMeta.parseFrom(Files.readAllBytes(file));
         return Optional.of(InfluxMetaData.parseFrom(packed.getData()));

@@ -40,12 +40,12 @@ public record History(List<Recovery> recoveries, List<Reign> reigns) {
     }
 
     private long lastRecovery() {
-        return recoveries.isEmpty() ? 0 : recoveries.get(recoveries.size() - 1).id();
+        return recoveries.isEmpty() ? 0 : recoveries.getLast().id();
     }
 
     /** The leader who leads now; 0 if none has said so. */
     public long reign() {
-        return reigns.isEmpty() ? 0 : reigns.get(reigns.size() - 1).id();
+        return reigns.isEmpty() ? 0 : reigns.getLast().id();
     }
 
     /** Whether a leader has itself made the last recovery. */

@@ -119,7 +119,7 @@ final class GroupedScan implements AutoCloseable {
                 if (shares.size() <= Math.min(share, partsMax - 1)) {
                     shares.add(new ArrayList<>());
                 }
-                shares.get(shares.size() - 1)
+                shares.getLast()
                         .add(new SnapshotPart(source.snapshot, some, lanes, scan, progress));
                 before += some.size();
                 pieces++;

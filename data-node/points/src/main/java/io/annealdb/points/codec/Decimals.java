@@ -5,16 +5,11 @@ package io.annealdb.points.codec;
  * v = m / 10^scale}. Division gives back the very bits for every short decimal; what it does not
  * give back is no decimal here.
  */
-public final class Decimals {
+final class Decimals {
     static final int SCALE_MAX = 15;
 
     private static final double MANTISSA_MAX = 1L << 53;
     private static final double[] POWERS = new double[SCALE_MAX + 1];
-
-    /** Whole numbers of less than 52 bits, added to it, stand as they are in its lowest bits. */
-    private static final double OFFSET = 0x1.8p52;
-
-    private static final long OFFSET_BITS = Double.doubleToRawLongBits(OFFSET);
 
     static {
         double power = 1;
@@ -33,17 +28,7 @@ public final class Decimals {
     }
 
     static double value(long mantissa, int scale) {
-        return quotient(mantissa, POWERS[scale]);
-    }
-
-    /**
-     * The same as {@code mantissa / divisor}, for loops. Before Java 22 a cast to double waits for
-     * what its register last held, which is the division of the value before.
-     */
-    public static double quotient(long mantissa, double divisor) {
-        boolean small = mantissa + (1L << 51) >>> 52 == 0;
-        return (small ? Double.longBitsToDouble(OFFSET_BITS + mantissa) - OFFSET : mantissa)
-                / divisor;
+        return mantissa / POWERS[scale];
     }
 
     static boolean exact(long bits, long mantissa, int scale) {

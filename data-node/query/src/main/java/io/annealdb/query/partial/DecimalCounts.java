@@ -2,7 +2,6 @@ package io.annealdb.query.partial;
 
 import io.annealdb.points.codec.ByteReader;
 import io.annealdb.points.codec.ByteWriter;
-import io.annealdb.points.codec.Decimals;
 import io.annealdb.points.codec.MalformedException;
 import java.util.Optional;
 
@@ -125,7 +124,7 @@ final class DecimalCounts {
     }
 
     private static long bits(boolean floats, double scale, long units) {
-        return floats ? Double.doubleToRawLongBits(Decimals.quotient(units, scale)) : units;
+        return floats ? Double.doubleToRawLongBits(units / scale) : units;
     }
 
     private long key(long units) {

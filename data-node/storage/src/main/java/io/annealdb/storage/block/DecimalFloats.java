@@ -2,7 +2,6 @@ package io.annealdb.storage.block;
 
 import io.annealdb.points.codec.ByteReader;
 import io.annealdb.points.codec.ByteWriter;
-import io.annealdb.points.codec.Decimals;
 import io.annealdb.points.codec.MalformedException;
 
 /**
@@ -119,7 +118,7 @@ final class DecimalFloats {
     }
 
     private static long decimalBits(long mantissa, double divisor) {
-        return Double.doubleToRawLongBits(Decimals.quotient(mantissa, divisor));
+        return Double.doubleToRawLongBits(mantissa / divisor);
     }
 
     /** Returns how many are exceptions, or -1 if there are too many. */

@@ -122,28 +122,36 @@ class DecimalCountsTest {
         assertThat(in.remaining()).isZero();
     }
 
-    @ParameterizedTest(name = "{0}")
-    @CsvSource({
-        "too many decimals, 5, 0, 1, 1, 0, 1",
-        "beyond exact doubles, 0, 9007199254740992, 1, 1, 0, 1",
-        "more counters than bytes, 0, 0, 1000000000, 1, 0, 1",
-        "a carry outside the range, 0, 0, 1, 1, 1, 1",
-        "a carry of nothing, 0, 0, 1, 1, 0, 0",
-        "a carry that overflows, 0, 0, 1, 1, 0, 9223372036854775807"
-    })
-    void malformedCountersAreRefused(
-            String name, int decimals, long least, int width, int count, int offset, long carry) {
+    /** One counter at 1, and one carry. */
+    private static DecimalCounts load(int decimals, long least, int width, int offset, long carry) {
         ByteWriter out = new ByteWriter(64);
         out.writeUnsigned(decimals);
         out.writeZigzag(least);
         out.writeUnsigned(width);
-        out.writeByte(count);
+        out.writeByte(1);
         out.writeUnsigned(1);
         out.writeUnsigned(offset);
         out.writeUnsigned(carry);
-        ByteReader in = new ByteReader(out.array(), 0, out.size());
+        return DecimalCounts.load(true, new ByteReader(out.array(), 0, out.size()));
+    }
 
-        assertThatThrownBy(() -> DecimalCounts.load(true, in))
+    @Test
+    void aCarryCounts256Values() {
+        assertThat(load(0, 0, 1, 0, 1).total()).isEqualTo(257);
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({
+        "too many decimals, 5, 0, 1, 0, 1",
+        "beyond exact doubles, 0, 9007199254740992, 1, 0, 1",
+        "more counters than bytes, 0, 0, 1000000000, 0, 1",
+        "a carry outside the range, 0, 0, 1, 1, 1",
+        "a carry of nothing, 0, 0, 1, 0, 0",
+        "a carry that overflows, 0, 0, 1, 0, 9223372036854775807"
+    })
+    void malformedCountersAreRefused(
+            String name, int decimals, long least, int width, int offset, long carry) {
+        assertThatThrownBy(() -> load(decimals, least, width, offset, carry))
                 .isInstanceOf(MalformedException.class);
     }
 }

@@ -43,6 +43,8 @@ class LauncherIT {
         "meta, '', -XX:MaxRAM=64g, 96",
         "data, 4g, -XX:MaxRAM=64g, 96",
         "data, 50%, -XX:MaxRAM=64g, 96",
+        "data, 512m, -XX:MaxRAM=64g, 96",
+        "data, 100m, -XX:MaxRAM=64g, 96",
         "data, 64m, -XX:MaxRAM=64g, 64",
         "data, '', -XX:MaxRAM=64g -Xmx64m, 64",
         "data, '', -Xms256m, 256"
@@ -129,15 +131,15 @@ class LauncherIT {
         return output;
     }
 
-    /** Without the flag large answers use up the direct memory, a thread at a time. */
+    /** Without the first flag large answers use up the direct memory, a thread at a time. */
     @Test
     @Tag("long")
-    void threadsOfNodesKeepNoLargeBuffers(@TempDir Path dir) throws IOException {
+    void nodesOfADevClusterKeepNoLargeBuffersAndBeginSmall(@TempDir Path dir) throws IOException {
         DevCluster.start(dir, 1, 1).close();
 
         assertThat(dir.resolve("run").resolve("data-1.start"))
                 .content()
-                .contains("-Djdk.nio.maxCachedBufferSize=");
+                .contains("-Djdk.nio.maxCachedBufferSize=", "-Xms96m");
     }
 
     /** Some of them without the others would leave the second compiler without profiles. */

@@ -17,6 +17,12 @@ public final class Sketch {
 
     private static final long CHECK_SALT = 0xD6E8FEB86659FD93L;
 
+    /**
+     * So many items go from symbol to symbol together: each step of one waits for a division and a
+     * root, and the processor overlaps those of different items.
+     */
+    private static final int ITEMS_AT_ONCE = 512;
+
     private final long[] items;
     private final int[] checks;
 
@@ -29,18 +35,45 @@ public final class Sketch {
     public static Sketch of(long[] set, int from, int to) {
         long[] items = new long[to - from];
         int[] checks = new int[to - from];
-        SymbolIndexes indexes = new SymbolIndexes();
-        for (long item : set) {
-            int check = check(item);
-            for (indexes.start(item); indexes.index() < to; indexes.advance()) {
-                int at = indexes.index() - from;
-                if (at >= 0) {
-                    items[at] ^= item;
-                    checks[at] ^= check;
+        long[] some = new long[Math.min(set.length, ITEMS_AT_ONCE)];
+        int[] indexes = new int[some.length];
+        for (int first = 0; first < set.length; first += some.length) {
+            int left = Math.min(some.length, set.length - first);
+            System.arraycopy(set, first, some, 0, left);
+            Arrays.fill(indexes, 0);
+            for (int step = 1; left > 0; step++) {
+                left = addToSymbols(some, indexes, left, items, checks, from);
+                for (int at = 0; at < left; at++) {
+                    indexes[at] = SymbolIndexes.next(some[at], step, indexes[at]);
                 }
             }
         }
         return new Sketch(items, checks);
+    }
+
+    /**
+     * Adds the first so many of some items to the symbols that they stand at, and drops those that
+     * are beyond the last.
+     *
+     * @param from the index of the first symbol
+     * @return how many are left
+     */
+    private static int addToSymbols(
+            long[] some, int[] indexes, int count, long[] items, int[] checks, int from) {
+        int left = 0;
+        for (int at = 0; at < count; at++) {
+            long item = some[at];
+            int symbol = indexes[at] - from;
+            if (symbol < items.length) {
+                if (symbol >= 0) {
+                    items[symbol] ^= item;
+                    checks[symbol] ^= check(item);
+                }
+                some[left] = item;
+                indexes[left++] = indexes[at];
+            }
+        }
+        return left;
     }
 
     static int check(long item) {

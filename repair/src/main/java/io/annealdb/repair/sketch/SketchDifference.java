@@ -62,12 +62,11 @@ public final class SketchDifference {
             found.remove(item);
         }
         int check = Sketch.check(item);
-        SymbolIndexes indexes = new SymbolIndexes();
-        for (indexes.start(item); indexes.index() < items.length; indexes.advance()) {
-            int symbol = indexes.index();
+        for (int step = 1, symbol = 0; symbol < items.length; step++) {
             items[symbol] ^= item;
             checks[symbol] ^= check;
             look(symbol);
+            symbol = SymbolIndexes.next(item, step, symbol);
         }
     }
 

@@ -9,6 +9,8 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.LongStream;
+import java.util.zip.CRC32;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -73,6 +75,19 @@ class SketchDifferenceTest {
         long[] items = items(new Random(2), 300);
         Sketch parts = Sketch.of(items, 0, 10).followedBy(Sketch.of(items, 10, 200));
         assertThat(parts).isEqualTo(Sketch.of(items, 0, 200));
+    }
+
+    /** The other side of a hop may be of any release. */
+    @ParameterizedTest
+    @CsvSource({"0, 1, 116333796", "0, 700, 3739025641", "300, 5000, 729133955"})
+    void symbolsAreThoseOfEarlierReleases(int from, int to, long checksum) {
+        long[] items = LongStream.rangeClosed(1, 1_500).map(i -> i * 0x2545F4914F6CDD1DL).toArray();
+        ByteWriter out = new ByteWriter(64);
+        Sketch.of(items, from, to).write(out);
+
+        CRC32 crc = new CRC32();
+        crc.update(out.toBytes());
+        assertThat(crc.getValue()).isEqualTo(checksum);
     }
 
     @Test

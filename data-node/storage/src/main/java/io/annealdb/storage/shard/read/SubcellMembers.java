@@ -25,7 +25,10 @@ final class SubcellMembers {
     private final SubcellSet wanted;
     private final SubcellSummer summer;
 
-    /** By file, the places of the series with a wanted prefix in any window; null until needed. */
+    /**
+     * By file, the places of the series that live in a window in which their prefix is wanted; null
+     * until needed.
+     */
     private final BitSet[] candidates;
 
     /**
@@ -104,14 +107,27 @@ final class SubcellMembers {
         if (candidates[file] == null) {
             FileSubcells subcells = ofFiles.get(file);
             BitSet prefixes = wanted.prefixes();
+            BlockCursor index = new BlockCursor(snapshot.files().get(file).file());
             candidates[file] = new BitSet(subcells.seriesCount());
             for (int place = 0; place < subcells.seriesCount(); place++) {
-                if (prefixes.get(subcells.prefix(place, wanted.bits()))) {
+                int prefix = subcells.prefix(place, wanted.bits());
+                if (prefixes.get(prefix)
+                        && isWanted(prefix, index.select(place, Long.MIN_VALUE, Long.MAX_VALUE))) {
                     candidates[file].set(place);
                 }
             }
         }
         return candidates[file];
+    }
+
+    private boolean isWanted(int prefix, BlockCursor blocks) {
+        int last = geometry.window(blocks.newest());
+        for (int window = geometry.window(blocks.oldest()); window <= last; window++) {
+            if (wanted.contains(window, prefix)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private void addCached(CachedSeries series, int window, RoaringBitmap[] buckets) {

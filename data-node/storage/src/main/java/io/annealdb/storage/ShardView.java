@@ -72,7 +72,8 @@ public interface ShardView extends ShardContent, Closeable {
     /**
      * What the same series come to together under each stamp; empty if the scope holds too much.
      *
-     * @param marks the stamps whose series are wanted
+     * @param marks the stamps whose series are wanted; asked as late as memory allows, so it may
+     *     wait for another node that sums at the same time
      */
     Optional<StampSums> stampSums(StampSums.Scope scope, Predicate<Stamp> marks);
 

@@ -7,11 +7,25 @@ import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 
 /**
- * The other side of a hop, as its source sees it. Every method is one blocking call to the peer.
+ * The other side of a hop, as its source sees it. Every method but {@link #send} is one blocking
+ * call to the peer.
  */
 public interface Successor {
+    /** The answer to a question that was sent. */
+    @FunctionalInterface
+    interface Reply {
+        /** Waits for it; to be called once at most. */
+        byte[] receive() throws IOException;
+    }
+
     /** One round trip: what {@code HopSuccessor} over there makes of the question. */
     byte[] ask(byte[] question) throws IOException;
+
+    /** The same, but it may return before the answer has come. */
+    default Reply send(byte[] question) throws IOException {
+        byte[] answer = ask(question);
+        return () -> answer;
+    }
 
     /** Opens a stream of rows. */
     PushSession push() throws IOException;

@@ -267,11 +267,13 @@ final class SeriesExchange {
             for (int place = 0; place < cell.sums.size(); place++) {
                 unequal.set(place, difference.get().contains(items[at++]));
             }
-            tell(cell, unequal);
+            if (!unequal.isEmpty()) {
+                report(cell, unequal);
+            }
         }
     }
 
-    private void tell(CellSeries cell, BitSet unequal) {
+    private void report(CellSeries cell, BitSet unequal) {
         Map<Integer, Integer> sharing = sharing(cell.sums);
         cell.sums.forEachKey(
                 unequal,

@@ -75,6 +75,12 @@ final class SliceExchange {
     private SliceSet guess = SliceSet.NONE;
 
     /**
+     * Whether this node had values outside the guess in the last cell. Then the successor is asked
+     * about the next while this node reads it.
+     */
+    private boolean hadRest;
+
+    /**
      * @param cells how many differ in the window
      */
     SliceExchange(
@@ -109,8 +115,18 @@ final class SliceExchange {
 
     /** Also after a probe, in which the two sides may have summed different subcells. */
     private Optional<Narrowed> tryGuess(Cell cell) throws IOException {
+        Question question = new Question.CellRest(salt, cell, guess);
+        HopTalk.Sent<Answer.Cells> sent = hadRest ? talk.send(question, Answer.Cells.class) : null;
         Narrowed guessed = read(cell, guess);
-        return holds(cell, guessed) ? Optional.of(guessed) : Optional.empty();
+        CellDigest rest = sumOf(cell).minus(guessed.sums.total());
+        hadRest = !rest.equals(CellDigest.EMPTY);
+        if (sent == null && hadRest) {
+            sent = talk.send(question, Answer.Cells.class);
+        }
+        List<Answer.Sum> theirs = sent == null ? List.of() : sums(sent.answer(), 1);
+        return !hadRest || theirs.getFirst().equals(Salted.sum(rest, salt))
+                ? Optional.of(guessed)
+                : Optional.empty();
     }
 
     private boolean isDeep(SeriesSums own, long moreThere) {
@@ -126,22 +142,16 @@ final class SliceExchange {
         return new Narrowed(slices, snapshot.seriesSums(cell.window(), cell.bucket(), slices));
     }
 
-    private boolean holds(Cell cell, Narrowed own) throws IOException {
-        CellDigest rest = sumOf(cell).minus(own.sums.total());
-        return rest.equals(CellDigest.EMPTY)
-                || ask(new Question.CellRest(salt, cell, own.slices), 1)
-                        .get(0)
-                        .equals(Salted.sum(rest, salt));
-    }
-
     /** Widens the guess so that it holds for a cell, unless that would save little. */
     private boolean probe(Cell cell) throws IOException {
         if (probesLeft == 0) {
             return false;
         }
         probesLeft--;
+        HopTalk.Sent<Answer.Cells> sent =
+                talk.send(new Question.CellSlices(salt, cell), Answer.Cells.class);
         List<CellDigest> own = snapshot.sliceSums(cell.window(), cell.bucket());
-        List<Answer.Sum> theirs = ask(new Question.CellSlices(salt, cell), SliceSet.SLICES);
+        List<Answer.Sum> theirs = sums(sent.answer(), SliceSet.SLICES);
         SliceSet differing = guess;
         SliceSet occupied = guess;
         long[] values = new long[SliceSet.SLICES];
@@ -171,10 +181,11 @@ final class SliceExchange {
                 .sum();
     }
 
-    private List<Answer.Sum> ask(Question question, int expected) throws IOException {
-        List<Answer.Sum> sums = talk.ask(question, Answer.Cells.class).cells();
+    private static List<Answer.Sum> sums(Answer.Cells answer, int expected) throws IOException {
+        List<Answer.Sum> sums = answer.cells();
         if (sums.size() != expected) {
-            throw new IOException("the successor answered " + sums.size() + " sums to " + question);
+            throw new IOException(
+                    "the successor answered with %d sums, not %d".formatted(sums.size(), expected));
         }
         return sums;
     }

@@ -1,5 +1,6 @@
 package io.annealdb.repair.hop;
 
+import com.google.common.base.Suppliers;
 import io.annealdb.points.Stamp;
 import io.annealdb.points.digest.CellDigest;
 import io.annealdb.points.digest.GridGeometry;
@@ -11,11 +12,13 @@ import io.annealdb.repair.message.Answer;
 import io.annealdb.repair.message.Cell;
 import io.annealdb.repair.message.Question;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Compares slices of one window write by write. An owner that was unreachable has missed whole
@@ -118,7 +121,18 @@ final class StampExchange {
 
     /** False if these cells cannot be compared so; then others of the window hardly can. */
     private boolean compare(List<Cell> cells, StampSums.Scope scope) throws IOException {
-        Answer.Stamps answer = talk.ask(new Question.Stamps(scope), Answer.Stamps.class);
+        HopTalk.Sent<Answer.Stamps> sent =
+                talk.send(new Question.Stamps(scope), Answer.Stamps.class);
+        Supplier<Map<Stamp, StampSums.Sum>> theirs = Suppliers.memoize(() -> byStamp(sent));
+        Optional<StampSums> own;
+        try {
+            own =
+                    snapshot.stampSums(scope, stamp -> !theirs.get().containsKey(stamp))
+                            .filter(sums -> sums.seriesValuesMax() <= LeafReader.LEAF_VALUES_MAX);
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        }
+        Answer.Stamps answer = sent.answer();
         if (answer.equals(Answer.Stamps.TOO_MANY)) {
             return false;
         }
@@ -127,12 +141,8 @@ final class StampExchange {
                     "the successor answered about %d cells, not %d"
                             .formatted(answer.remainders().size(), cells.size()));
         }
-        Map<Stamp, StampSums.Sum> theirs = new HashMap<>();
-        answer.sums().forEach(sum -> theirs.put(sum.stamp(), sum));
-        Optional<StampSums> own =
-                snapshot.stampSums(scope, stamp -> !theirs.containsKey(stamp))
-                        .filter(sums -> sums.seriesValuesMax() <= LeafReader.LEAF_VALUES_MAX);
-        Optional<MissingWrites> writes = own.flatMap(sums -> MissingWrites.of(sums.sums(), theirs));
+        Optional<MissingWrites> writes =
+                own.flatMap(sums -> MissingWrites.of(sums.sums(), theirs.get()));
         if (writes.isEmpty()) {
             return false;
         }
@@ -144,6 +154,16 @@ final class StampExchange {
             }
         }
         return true;
+    }
+
+    private static Map<Stamp, StampSums.Sum> byStamp(HopTalk.Sent<Answer.Stamps> sent) {
+        try {
+            Map<Stamp, StampSums.Sum> sums = new HashMap<>();
+            sent.answer().sums().forEach(sum -> sums.put(sum.stamp(), sum));
+            return sums;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /**

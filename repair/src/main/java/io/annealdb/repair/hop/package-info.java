@@ -8,6 +8,8 @@
  *     │ ContentExchange     windows and buckets, cells               │
  *     │   SliceExchange     the slices of time in which they differ  │
  *     │   StampExchange     the writes in these, after an outage     │
+ *     │   SumsAhead         has the successor sum cells meanwhile    │
+ *     │   CellBatches       a batch of cells at a time               │
  *     │   SeriesExchange    the series of cells: a list or a sketch  │ LeafStore
  *     │   LeafExchange      leaves, many at a time, large ones cut   │ LeafReader
  *     │     LeafInquiry     a series in a window, value by value     │ LeafWitness

@@ -9,6 +9,7 @@ import io.annealdb.proto.NodeStatusReply;
 import io.annealdb.query.exec.Question;
 import io.annealdb.query.exec.TotalsQuestion;
 import io.annealdb.repair.compare.PushSession;
+import io.annealdb.repair.compare.Successor;
 import io.annealdb.repair.owner.HopTask;
 import io.annealdb.repair.owner.RingEnded;
 import io.annealdb.storage.PinnedFiles.PinnedFile;
@@ -21,8 +22,8 @@ import java.util.function.BooleanSupplier;
 
 /**
  * One other data node. Calls block until they are answered or their deadline has passed, then throw
- * {@link PeerException}; only those of the write path return at once. Whether the node lives shows
- * in the calls. Any thread may use it.
+ * {@link PeerException}; only those of the write path, and those named send, return at once.
+ * Whether the node lives shows in the calls. Any thread may use it.
  */
 public interface Peer extends ShardReads {
     NodeId node();
@@ -188,6 +189,13 @@ public interface Peer extends ShardReads {
 
     /** One round trip of a comparison. */
     byte[] ask(String repairId, ShardId shard, byte[] question) throws IOException;
+
+    /** The same, but it may return before the answer has come. */
+    default Successor.Reply send(String repairId, ShardId shard, byte[] question)
+            throws IOException {
+        byte[] answer = ask(repairId, shard, question);
+        return () -> answer;
+    }
 
     PushSession push(String repairId, ShardId shard) throws IOException;
 

@@ -43,6 +43,11 @@ final class RemoteSuccessor implements Successor {
     }
 
     @Override
+    public Reply send(byte[] question) throws IOException {
+        return peer.send(repairId, shard(), question);
+    }
+
+    @Override
     public PushSession push() throws IOException {
         return peer.push(repairId, shard());
     }

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
-import java.util.function.Predicate;
+import java.util.function.IntConsumer;
 
 /** Sums the merged rows of one series after another by stamp. For one thread. */
 public final class StampSummer {
@@ -19,27 +19,29 @@ public final class StampSummer {
         final long hlc;
         final long rest;
         final long stampHash;
-        final boolean marked;
+        final int number;
+        int lastSeries; // in which it was met
         long version;
         long first = Long.MAX_VALUE;
         long last = Long.MIN_VALUE;
 
-        Entry(Stamp stamp, long stampHash, boolean marked) {
+        Entry(Stamp stamp, long stampHash, int number) {
             this.hlc = stamp.hlc();
             this.rest = StampTable.rest(stamp);
             this.stampHash = stampHash;
-            this.marked = marked;
+            this.number = number;
         }
     }
 
     private final ItemHash hash;
     private final FieldHashes fieldHashes;
-    private final Predicate<Stamp> marks;
+    private final IntConsumer stampsOfSeries;
 
     /** An open table: a map would need a key object for each row. */
     private Entry[] slots = new Entry[FIRST_SLOTS];
 
-    private int stamps;
+    /** In the order in which they were met. */
+    private final List<Entry> entries = new ArrayList<>();
 
     /** By the numbers that stamps have in the rows at hand; null until one is used. */
     private Entry[] entryOf = new Entry[0];
@@ -47,15 +49,15 @@ public final class StampSummer {
     private SeriesHash series;
     private long seriesVersion;
     private long seriesValues;
-    private boolean seriesMarked;
+    private int seriesCount;
 
     /**
-     * @param marks asked once for each stamp
+     * @param stampsOfSeries gets the number of each stamp, once for each series that has it
      */
-    public StampSummer(ItemHash hash, Predicate<Stamp> marks) {
+    public StampSummer(ItemHash hash, IntConsumer stampsOfSeries) {
         this.hash = hash;
         this.fieldHashes = new FieldHashes(hash);
-        this.marks = marks;
+        this.stampsOfSeries = stampsOfSeries;
     }
 
     /** The rows that follow are of this series. */
@@ -63,7 +65,7 @@ public final class StampSummer {
         series = next;
         seriesVersion = 0;
         seriesValues = 0;
-        seriesMarked = false;
+        seriesCount++;
     }
 
     public void add(MergedRows rows) {
@@ -103,13 +105,17 @@ public final class StampSummer {
         entry.last = Math.max(entry.last, time);
         seriesVersion += version;
         seriesValues++;
-        seriesMarked |= entry.marked;
     }
 
     private Entry entry(StampTable table, int number) {
         if (entryOf[number] == null) {
             Entry known = slots[slot(table.hlc(number), table.rest(number))];
-            entryOf[number] = known != null ? known : insert(table.get(number));
+            Entry entry = known != null ? known : insert(table.get(number));
+            if (entry.lastSeries != seriesCount) {
+                entry.lastSeries = seriesCount;
+                stampsOfSeries.accept(entry.number);
+            }
+            entryOf[number] = entry;
         }
         return entryOf[number];
     }
@@ -125,7 +131,7 @@ public final class StampSummer {
     }
 
     private Entry insert(Stamp stamp) {
-        if (2 * ++stamps > slots.length) {
+        if (2 * (entries.size() + 1) > slots.length) {
             Entry[] before = slots;
             slots = new Entry[2 * before.length];
             for (Entry entry : before) {
@@ -134,14 +140,20 @@ public final class StampSummer {
                 }
             }
         }
-        Entry entry = new Entry(stamp, hash.stamp(stamp), marks.test(stamp));
+        Entry entry = new Entry(stamp, hash.stamp(stamp), entries.size());
+        entries.add(entry);
         slots[slot(entry.hlc, entry.rest)] = entry;
         return entry;
     }
 
     /** How many different ones it has met. */
     public int stamps() {
-        return stamps;
+        return entries.size();
+    }
+
+    /** By its number, from 0 in the order in which they were met. */
+    public Stamp stamp(int number) {
+        return StampTable.stamp(entries.get(number).hlc, entries.get(number).rest);
     }
 
     public long seriesVersion() {
@@ -152,19 +164,12 @@ public final class StampSummer {
         return seriesValues;
     }
 
-    /** Whether the series has a value under a marked stamp. */
-    public boolean seriesMarked() {
-        return seriesMarked;
-    }
-
     /** Of all series, ascending by stamp. */
     public List<StampSums.Sum> sums() {
-        List<StampSums.Sum> sums = new ArrayList<>(stamps);
-        for (Entry entry : slots) {
-            if (entry != null) {
-                Stamp stamp = StampTable.stamp(entry.hlc, entry.rest);
-                sums.add(new StampSums.Sum(stamp, entry.version, entry.first, entry.last));
-            }
+        List<StampSums.Sum> sums = new ArrayList<>(entries.size());
+        for (Entry entry : entries) {
+            sums.add(
+                    new StampSums.Sum(stamp(entry.number), entry.version, entry.first, entry.last));
         }
         sums.sort(Comparator.comparing(StampSums.Sum::stamp));
         return sums;

@@ -33,6 +33,7 @@ import io.annealdb.proto.HintsForRequest;
 import io.annealdb.proto.KillQueryRequest;
 import io.annealdb.proto.NodeStatusReply;
 import io.annealdb.proto.NodeStatusRequest;
+import io.annealdb.proto.RepairAnswer;
 import io.annealdb.proto.RepairQuestion;
 import io.annealdb.proto.RootsRequest;
 import io.annealdb.proto.RunningQueriesRequest;
@@ -47,6 +48,7 @@ import io.annealdb.query.Holding;
 import io.annealdb.query.exec.Question;
 import io.annealdb.query.exec.TotalsQuestion;
 import io.annealdb.repair.compare.PushSession;
+import io.annealdb.repair.compare.Successor;
 import io.annealdb.repair.owner.HopTask;
 import io.annealdb.repair.owner.RingEnded;
 import io.annealdb.repair.owner.RootsQuestion;
@@ -62,7 +64,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
@@ -372,14 +376,36 @@ final class GrpcPeer implements Peer {
     }
 
     @Override
-    public byte[] ask(String repairId, ShardId shard, byte[] question) {
+    public byte[] ask(String repairId, ShardId shard, byte[] question) throws IOException {
+        return send(repairId, shard, question).receive();
+    }
+
+    @Override
+    public Successor.Reply send(String repairId, ShardId shard, byte[] question) {
         RepairQuestion request =
                 RepairQuestion.newBuilder()
                         .setRepairId(repairId)
                         .setShardId(shard.value())
                         .setQuestion(UnsafeByteOperations.unsafeWrap(question))
                         .build();
-        return blocking(REPAIR_CALL_MAX, stub -> stub.ask(request)).getAnswer().toByteArray();
+        Future<RepairAnswer> answer =
+                DataNodeGrpc.newFutureStub(channel())
+                        .withDeadlineAfter(REPAIR_CALL_MAX.toNanos(), TimeUnit.NANOSECONDS)
+                        .ask(request);
+        return () -> await(answer).getAnswer().toByteArray();
+    }
+
+    private <T> T await(Future<T> call) {
+        try {
+            return call.get();
+        } catch (ExecutionException e) {
+            throw Failures.peer(node, e.getCause());
+        } catch (InterruptedException e) {
+            call.cancel(true);
+            Thread.currentThread().interrupt();
+            throw Failures.peer(
+                    node, Status.CANCELLED.withDescription("interrupted").asException());
+        }
     }
 
     @Override

@@ -23,15 +23,14 @@ final class CellStamps {
     private final List<SeriesReader.Wanted> spans;
     private final ItemHash hash;
     private final StampSummer summer;
+    private final MarkedSeries marked;
 
     // By bucket.
     private final long[] versions = new long[GridGeometry.BUCKETS];
     private final long[] values = new long[GridGeometry.BUCKETS];
     private final int[] counts = new int[GridGeometry.BUCKETS];
-    private final RoaringBitmap[] marked = CellMembers.emptyBuckets();
 
     private long allValues; // without those of the series at hand
-    private long seriesValuesMax;
 
     CellStamps(
             SeriesIndex index,
@@ -47,7 +46,12 @@ final class CellStamps {
                         .map(span -> SeriesReader.Wanted.versions(span.first(), span.last()))
                         .toList();
         this.hash = new ItemHash(geometry.key());
-        this.summer = new StampSummer(hash, marks);
+        this.marked = new MarkedSeries(number -> marks.test(stamp(number)));
+        this.summer = new StampSummer(hash, marked::addStamp);
+    }
+
+    private Stamp stamp(int number) {
+        return summer.stamp(number);
     }
 
     /** Empty if there are too many series, values or stamps. */
@@ -65,9 +69,10 @@ final class CellStamps {
         if (isFull()) {
             return Optional.empty();
         }
+        marked.resolve();
         List<StampSums.Bucket> buckets =
                 IntStream.range(0, GridGeometry.BUCKETS).mapToObj(this::bucket).toList();
-        return Optional.of(new StampSums(summer.sums(), buckets, seriesValuesMax));
+        return Optional.of(new StampSums(summer.sums(), buckets, marked.valuesMax()));
     }
 
     private boolean isFull() {
@@ -90,16 +95,14 @@ final class CellStamps {
         versions[bucket] += summer.seriesVersion();
         values[bucket] += summer.seriesValues();
         counts[bucket] += summer.seriesValues() > 0 ? 1 : 0;
-        if (summer.seriesMarked()) {
-            marked[bucket].add(id);
-            seriesValuesMax = Math.max(seriesValuesMax, summer.seriesValues());
-        }
+        marked.endSeries(id, bucket, Math.toIntExact(summer.seriesValues()));
         return !isFull();
     }
 
     private StampSums.Bucket bucket(int bucket) {
+        RoaringBitmap series = marked.of(bucket);
         return new StampSums.Bucket(
-                versions[bucket], values[bucket], counts[bucket], () -> keys(marked[bucket]));
+                versions[bucket], values[bucket], counts[bucket], () -> keys(series));
     }
 
     private List<SeriesKey> keys(RoaringBitmap series) {

@@ -84,7 +84,7 @@ final class SumsAhead {
             values = moreValues;
         }
         if (series >= SERIES_MIN || values >= VALUES_MIN) {
-            batches.makeRoom(series, 0, SliceSet.ALL);
+            batches.makeRoom(series, values, SliceSet.ALL);
             // The successor reads ahead, and begins anew if a cell is asked for out of order.
             some.addAll(0, Each.filter(batches.cellsWithSums(), cell -> !isAnnounced(cell)));
             sent = talk.send(new Question.SeriesSymbols(salt, 0, 1, some), Answer.Symbols.class);

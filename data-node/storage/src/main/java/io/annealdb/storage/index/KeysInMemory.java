@@ -94,6 +94,15 @@ public final class KeysInMemory {
         }
     }
 
+    /** The same in the order of their keys. */
+    void forEachInOrder(RoaringBitmap some, KeyVisitor visitor) {
+        for (int number : inOrder(some)) {
+            if (!visitor.series(key(number), number)) {
+                return;
+            }
+        }
+    }
+
     private boolean isAbove(int at, byte[] key) {
         int from = from(at);
         return Arrays.compareUnsigned(page(at), from, from + length[at], key, 0, key.length) > 0;

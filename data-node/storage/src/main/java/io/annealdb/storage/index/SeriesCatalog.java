@@ -95,13 +95,7 @@ public final class SeriesCatalog {
 
     /** The keys of some series, in any order; given under no lock. */
     public void forEachKey(RoaringBitmap some, ObjIntConsumer<SeriesKey> visitor) {
-        forEachKey(
-                some,
-                null,
-                (key, number) -> {
-                    visitor.accept(key, number);
-                    return true;
-                });
+        forEachKey(some, null, KeyVisitor.ofAll(visitor));
     }
 
     /**
@@ -115,6 +109,24 @@ public final class SeriesCatalog {
         }
         try (SeriesListing now = listing()) {
             now.forEach(some, after, visitor);
+        }
+    }
+
+    /**
+     * The keys of some series whose blocks are to be read. Those of each series file, and of each
+     * table in memory, come in their order: block files have the same, so few reads fetch them.
+     */
+    public void forEachToRead(RoaringBitmap some, ObjIntConsumer<SeriesKey> visitor) {
+        forEachToReadWhile(some, KeyVisitor.ofAll(visitor));
+    }
+
+    /** The same until no more are wanted. */
+    public void forEachToReadWhile(RoaringBitmap some, KeyVisitor visitor) {
+        if (some.isEmpty()) {
+            return;
+        }
+        try (SeriesListing now = listing()) {
+            now.forEachToRead(some, visitor);
         }
     }
 

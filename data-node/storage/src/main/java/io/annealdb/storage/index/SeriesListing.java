@@ -44,6 +44,12 @@ public final class SeriesListing implements Closeable {
         newest.forEach(keys -> keys.forEach(some, visitor));
     }
 
+    /** As {@link SeriesCatalog#forEachToRead}. */
+    void forEachToRead(RoaringBitmap some, KeyVisitor visitor) {
+        files.forEach(file -> file.forEach(some, null, visitor));
+        newest.forEach(keys -> keys.forEachInOrder(some, visitor));
+    }
+
     /** The keys of a few series, by their numbers; without those that came later. */
     public Map<Integer, SeriesKey> keysOfFew(RoaringBitmap few) {
         Map<Integer, SeriesKey> keys = new HashMap<>();

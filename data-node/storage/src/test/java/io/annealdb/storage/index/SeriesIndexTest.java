@@ -367,6 +367,30 @@ class SeriesIndexTest {
         }
     }
 
+    @Test
+    void seriesInMemoryAreReadInTheOrderOfTheirKeys() throws IOException {
+        newestMax = 1_000;
+        try (SeriesIndex index = open(new SimulatedDirectory(new Random(1)))) {
+            RoaringBitmap odd = new RoaringBitmap();
+            SortedSet<SeriesKey> keys = new TreeSet<>();
+            for (int number = 0; number < 300; number++) {
+                int id = index.idOf(key(number));
+                if (number % 2 == 1) {
+                    odd.add(id);
+                    keys.add(key(number));
+                }
+            }
+            List<SeriesKey> all = new ArrayList<>();
+            List<SeriesKey> first = new ArrayList<>();
+
+            index.catalog().forEachToRead(odd, (key, number) -> all.add(key(number)));
+            index.catalog().forEachToReadWhile(odd, (key, _) -> first.add(key) && first.size() < 3);
+
+            assertThat(all).containsExactlyElementsOf(keys);
+            assertThat(first).isEqualTo(all.subList(0, 3));
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {1_000, 10_000})
     void namesOfFewSeriesAmongManyAreReadFromTheirKeys(int inMemory) throws IOException {

@@ -32,7 +32,7 @@ final class CellReader {
         SurvivingSeries series = SurvivingSeries.of(snapshot, index, seriesIn(snapshot, cells));
         SeriesReader reader = new SeriesReader(series.snapshot());
         index.catalog()
-                .forEachKey(
+                .forEachToRead(
                         series.ids(),
                         (key, id) -> {
                             SeriesHash hash = sum.hash().series(key);

@@ -72,7 +72,7 @@ final class CellSeries {
                         geometry.windowStart(window), geometry.windowLast(window));
         DigestGrid grid = new DigestGrid();
         index.catalog()
-                .forEachKey(
+                .forEachToRead(
                         members.of(window, bucket, SliceSet.ALL),
                         (key, id) -> {
                             SeriesHash hash = sum.hash().series(key);
@@ -151,7 +151,7 @@ final class CellSeries {
         SeriesReader reader = readerOf(window);
         DigestGrid grid = new DigestGrid();
         index.catalog()
-                .forEachKey(
+                .forEachToRead(
                         some,
                         (key, id) -> {
                             SeriesHash hash = sum.hash().series(key);

@@ -65,7 +65,7 @@ final class CellStamps {
         if (series.getLongCardinality() > StampSums.Scope.SERIES_MAX) {
             return Optional.empty();
         }
-        index.catalog().forEachKey(series, null, this::add);
+        index.catalog().forEachToReadWhile(series, this::add);
         if (isFull()) {
             return Optional.empty();
         }

@@ -101,7 +101,7 @@ final class DirtyCells {
         }
         RoaringBitmap hit = DeletedSeries.in(List.of(file), delete, index);
         if (hit.getCardinality() < Math.max(ALL_BUCKETS_MIN, file.seriesCount() / WALKED_SHARE)) {
-            index.catalog().forEachKey(hit, (key, id) -> markHidden(file, delete, key, id));
+            index.catalog().forEachToRead(hit, (key, id) -> markHidden(file, delete, key, id));
         } else {
             int first = geometry.window(Math.max(delete.minTime(), file.summary().minTime()));
             int last = geometry.window(Math.min(delete.maxTime(), file.summary().maxTime()));

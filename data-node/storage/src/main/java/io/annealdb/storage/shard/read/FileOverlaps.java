@@ -48,7 +48,7 @@ record FileOverlaps(DigestGrid correction, BitSet dirty) {
         DirtyCells dirty = new DirtyCells(geometry, index, sum.hash());
         TimeCollisions collisions = new TimeCollisions(snapshot);
         index.catalog()
-                .forEachKey(
+                .forEachToRead(
                         series,
                         (key, id) -> {
                             RangeSet<Long> all = collisions.inFiles(id);

@@ -69,7 +69,7 @@ final class HiddenSums {
         RoaringBitmap left = SurvivingSeries.of(snapshot.withoutCaches(), index, shown.ids()).ids();
         SeriesReader reader = new SeriesReader(shown.snapshot());
         index.catalog()
-                .forEachKey(
+                .forEachToRead(
                         shown.ids(),
                         (key, id) -> {
                             if (left.contains(id)) {

@@ -38,7 +38,7 @@ final class SeriesCounter {
     List<SeriesCount> count(RoaringBitmap series) {
         List<SeriesCount> counts = new ArrayList<>();
         index.catalog()
-                .forEachKey(
+                .forEachToRead(
                         new SeriesInTime(snapshot, index, wanted.from(), wanted.to())
                                 .among(series.clone()),
                         (key, id) -> {

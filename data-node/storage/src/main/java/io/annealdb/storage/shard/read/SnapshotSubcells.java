@@ -133,7 +133,7 @@ final class SnapshotSubcells {
         SeriesReader caches = new SeriesReader(snapshot.withoutFiles());
         TimeCollisions collisions = new TimeCollisions(snapshot);
         index.catalog()
-                .forEachKey(
+                .forEachToRead(
                         shared,
                         (key, id) -> {
                             SeriesHash hash = summer.hash(key);

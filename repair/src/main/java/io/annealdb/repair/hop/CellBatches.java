@@ -72,6 +72,7 @@ final class CellBatches {
     /** So many of those are of the cell that was added last. */
     void expectOfLastCell(long values) {
         batchExpected += values;
+        meter.expectValues(expected); // a sign of life: a batch may take long without a round trip
     }
 
     /** Ends the batch unless it can take so many series and values to be read, in these slices. */

@@ -10,6 +10,8 @@
     <package>${project.basedir}/../deploy/package</package>
     <completion>${project.build.directory}/share</completion>
     <packages.skip>false</packages.skip>
+    <!-- Libraries that only some commands need: they lie in lib/extra, which nodes do not open. -->
+    <extra.groups>software.amazon,org.bouncycastle</extra.groups>
   </properties>
   <dependencies>
     <dependency><groupId>io.annealdb</groupId><artifactId>anneal-data-server</artifactId></dependency>
@@ -110,7 +112,18 @@
             <goals><goal>copy-dependencies</goal></goals>
             <configuration>
               <includeScope>runtime</includeScope>
+              <excludeGroupIds>${extra.groups}</excludeGroupIds>
               <outputDirectory>${project.build.directory}/anneal/lib</outputDirectory>
+            </configuration>
+          </execution>
+          <execution>
+            <id>lib-extra</id>
+            <phase>package</phase>
+            <goals><goal>copy-dependencies</goal></goals>
+            <configuration>
+              <includeScope>runtime</includeScope>
+              <includeGroupIds>${extra.groups}</includeGroupIds>
+              <outputDirectory>${project.build.directory}/anneal/lib/extra</outputDirectory>
             </configuration>
           </execution>
           <execution>
@@ -209,7 +222,7 @@
                     <dirname property="folder.@{shell}" file="${completion}/@{file}"/>
                     <mkdir dir="${folder.@{shell}}"/>
                     <java classname="io.annealdb.cli.Anneal" fork="true" failonerror="true" output="${completion}/@{file}" logError="true">
-                      <classpath><fileset dir="${project.build.directory}/anneal/lib" includes="*.jar"/></classpath>
+                      <classpath><fileset dir="${project.build.directory}/anneal/lib" includes="**/*.jar"/></classpath>
                       <jvmarg value="-XX:TieredStopAtLevel=1"/>
                       <arg value="completion"/><arg value="@{shell}"/>
                     </java>

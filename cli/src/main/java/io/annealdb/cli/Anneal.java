@@ -20,7 +20,7 @@ import java.util.random.RandomGenerator;
 
 /** The {@code anneal} command: wires the world to {@link RootCommand} and exits with its code. */
 public final class Anneal {
-    private static final Set<String> NODE_COMMANDS = Set.of("data", "meta", "dev");
+    private static final Set<String> NODE_COMMANDS = Set.of("data", "meta", "dev", "rehearse");
 
     private Anneal() {}
 
@@ -31,6 +31,7 @@ public final class Anneal {
         configureNetty();
         if (arguments.length > 0 && NODE_COMMANDS.contains(arguments[0])) {
             openJarsInBackground();
+            configureJetty();
         }
         if (Boolean.getBoolean("anneal.serial-heap")) {
             SerialHeap.keepSmall();
@@ -79,6 +80,14 @@ public final class Anneal {
         settings.putIfAbsent("org.apache.ratis.thirdparty.io.netty.allocator.maxOrder", "5");
         settings.putIfAbsent("io.netty.allocator.type", "pooled");
         settings.putIfAbsent("io.netty.allocator.maxOrder", "4");
+    }
+
+    private static void configureJetty() {
+        Properties settings = System.getProperties();
+        // It would start JMX to learn the size of a reference, by which it pads its queues.
+        settings.putIfAbsent("org.eclipse.jetty.util.referencesPerCacheLine", "16");
+        // It lists all locales. Nodes format nothing by one, so the JDK's English is enough.
+        settings.putIfAbsent("java.locale.providers", "SPI");
     }
 
     /** Set up when it is first needed: most commands need none. */

@@ -128,7 +128,7 @@ final class DevCommand implements Callable<Integer> {
         DevPlan planned = DevPlan.of(folder, wishes, context.random());
         DevPlan plan = processes ? planned : planned.inOneHeap();
         return secure || DevCertificates.areIn(folder)
-                ? DevCertificates.secured(plan, folder, context)
+                ? DevCertificates.secured(plan, folder)
                 : plan;
     }
 

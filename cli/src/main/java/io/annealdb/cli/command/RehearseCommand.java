@@ -5,6 +5,7 @@ import io.annealdb.cli.connect.ClusterConnection;
 import io.annealdb.cli.connect.HostPort;
 import io.annealdb.cli.context.CommandContext;
 import io.annealdb.cli.context.ExitCode;
+import io.annealdb.cli.dev.ChildJava;
 import io.annealdb.cli.dev.Rehearsal;
 import io.annealdb.cli.terminal.Terminal;
 import io.annealdb.wire.light.LightChannel;
@@ -23,6 +24,13 @@ import picocli.CommandLine.Option;
 /**
  * Of the launcher, which archives the classes that this loads: those of nodes here, and those of
  * commands in a JVM of their own, which has fewer jars.
+ *
+ * <pre>
+ *   nodes in clear ── starts ─▶ nodes with TLS ── starts ─▶ commands, which ask both
+ * </pre>
+ *
+ * Each node loads all classes of the archive. Those of TLS would cost one without it 12 MB, and
+ * gain one with it no time; so these nodes run in a JVM that is not recorded.
  */
 @Command(
         name = "rehearse",
@@ -49,10 +57,13 @@ final class RehearseCommand implements Callable<Integer> {
 
     private final CommandContext context;
 
-    @Option(names = "--meta", hidden = true, description = "Runs the commands alone, here.")
+    @Option(names = "--meta", hidden = true, description = "Of the nodes in clear, once they run.")
     private Optional<String> meta = Optional.empty();
 
-    @Option(names = "--tls", hidden = true, description = "Of those commands.")
+    @Option(names = "--tls-meta", hidden = true, description = "Of those with TLS, once they run.")
+    private Optional<String> tlsMeta = Optional.empty();
+
+    @Option(names = "--tls", hidden = true, description = "Their certificates.")
     private Path tls;
 
     RehearseCommand(CommandContext context) {
@@ -61,11 +72,13 @@ final class RehearseCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        if (meta.isPresent()) {
-            runCommands(meta.get(), tls);
-        } else {
+        if (meta.isEmpty()) {
             parseNodeCommands();
-            Rehearsal.run(context, this::startCommands);
+            Rehearsal.run(context, (address, _) -> startSecuredNodes(address));
+        } else if (tlsMeta.isEmpty()) {
+            Rehearsal.runSecured(context, this::startCommands);
+        } else {
+            runCommands(meta.get(), tlsMeta.get(), tls);
         }
         return ExitCode.DONE;
     }
@@ -78,28 +91,22 @@ final class RehearseCommand implements Callable<Integer> {
         }
     }
 
-    private void startCommands(String address, Path certificates) throws IOException {
-        String jvm = context.environment().getOrDefault(COMMANDS_JVM, "");
-        if (jvm.isEmpty()) {
-            runCommands(address, certificates);
-            return;
-        }
-        List<String> line = new ArrayList<>(jvm.lines().toList());
-        line.addAll(List.of("rehearse", "--meta", address, "--tls", certificates.toString()));
-        Process process = new ProcessBuilder(line).inheritIO().start();
-        try {
-            int exitCode = process.waitFor();
-            if (exitCode != ExitCode.DONE) {
-                throw new IOException("commands ended with " + exitCode + " while rehearsing");
-            }
-        } catch (InterruptedException e) {
-            process.destroy();
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted while rehearsing", e);
-        }
+    private static void startSecuredNodes(String address) throws IOException {
+        List<String> line = new ArrayList<>(ChildJava.withAllJars());
+        line.addAll(List.of("rehearse", "--meta", address));
+        ChildJava.run(line, "rehearsing with TLS");
     }
 
-    private void runCommands(String address, Path certificates) {
+    private void startCommands(String tlsAddress, Optional<Path> certificates) throws IOException {
+        String jvm = context.environment().get(COMMANDS_JVM);
+        List<String> line =
+                new ArrayList<>(jvm == null ? ChildJava.withAllJars() : jvm.lines().toList());
+        line.addAll(List.of("rehearse", "--meta", meta.orElseThrow(), "--tls-meta", tlsAddress));
+        line.addAll(List.of("--tls", certificates.orElseThrow().toString()));
+        ChildJava.run(line, "rehearsing commands");
+    }
+
+    private void runCommands(String address, String tlsAddress, Path certificates) {
         PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream());
         CommandContext quiet =
                 new CommandContext(
@@ -116,9 +123,9 @@ final class RehearseCommand implements Callable<Integer> {
             asking.addAll(List.of("--meta", address, "-o", "json"));
             RootCommand.run(quiet, asking.toArray(String[]::new));
         }
-        RootCommand.run(quiet, "status", "--tls", certificates.toString());
+        RootCommand.run(quiet, "status", "--meta", tlsAddress, "--tls", certificates.toString());
         askOften(quiet, address, Optional.empty());
-        askOften(quiet, address, Optional.of(certificates));
+        askOften(quiet, tlsAddress, Optional.of(certificates));
     }
 
     /** So many calls load gRPC's own transport, which longer commands need. */

@@ -54,7 +54,7 @@ final class DemoCluster implements Closeable {
                                         "hinted-handoff.enabled", "false",
                                         "anti-entropy.enabled", "false")),
                         context.random());
-        plan = secure ? DevCertificates.secured(inClear, folder, context) : inClear;
+        plan = secure ? DevCertificates.secured(inClear, folder) : inClear;
         nodes = new NodesInProcess(new NodeStarter(context));
         cluster = new DevCluster(context, plan, nodes);
     }

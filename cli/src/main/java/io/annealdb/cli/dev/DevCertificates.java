@@ -1,19 +1,15 @@
 package io.annealdb.cli.dev;
 
-import io.annealdb.cli.certs.CertificateFolder;
-import io.annealdb.cli.context.CommandContext;
 import io.annealdb.wire.tls.TlsSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
 /** Has the nodes of a dev cluster talk over TLS alone, each with a certificate of its own. */
 public final class DevCertificates {
-    private static final Duration VALID = Duration.ofDays(365);
-
     private DevCertificates() {}
 
     /** Whether the cluster was made so: then it stays so. */
@@ -21,19 +17,21 @@ public final class DevCertificates {
         return Files.exists(folder.certificates());
     }
 
-    /** Signs for all nodes, and tells each where its certificate lies. */
-    public static DevPlan secured(DevPlan plan, DevFolder folder, CommandContext context)
-            throws IOException {
+    /** Signs for all nodes, and configures each with its certificate. */
+    public static DevPlan secured(DevPlan plan, DevFolder folder) throws IOException {
         Path dir = folder.certificates().toAbsolutePath();
-        CertificateFolder certificates =
-                CertificateFolder.open(dir, context.clock(), context.random(), VALID);
-        certificates.operator();
-        for (DevNode node : plan.all()) {
-            certificates.node(node.name(), List.of());
-        }
+        sign(dir, plan.all().stream().map(DevNode::name).toList());
         return new DevPlan(
                 plan.metas().stream().map(node -> secured(node, dir)).toList(),
                 plan.datas().stream().map(node -> secured(node, dir)).toList());
+    }
+
+    /** Runs {@code anneal certs}: the JVM of nodes does not have the library that signs. */
+    private static void sign(Path dir, List<String> nodes) throws IOException {
+        List<String> line = new ArrayList<>(ChildJava.withAllJars());
+        line.addAll(List.of("certs", dir.toString()));
+        line.addAll(nodes);
+        ChildJava.run(line, "signing the certificates in " + dir);
     }
 
     private static DevNode secured(DevNode node, Path dir) {

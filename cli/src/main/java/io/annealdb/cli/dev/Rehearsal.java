@@ -26,18 +26,18 @@ import java.util.stream.Stream;
 
 /**
  * Runs a small cluster for a moment, in a folder that is removed afterwards: first new, with writes
- * and queries, then again on what they have left, with TLS and an operator's commands. The classes
- * that this loads are the ones that the launcher archives.
+ * and queries, then again on what they have left, with an operator's commands. The classes that
+ * this loads are the ones that the launcher archives.
  */
 public final class Rehearsal {
     /** What an operator runs in between. */
     @FunctionalInterface
     public interface Commands {
         /**
-         * @param meta the address of a meta node, which takes calls in clear too
-         * @param certificates the folder with an operator's
+         * @param meta the address of a meta node
+         * @param certificates the folder with an operator's, if the cluster uses TLS
          */
-        void run(String meta, Path certificates) throws IOException;
+        void run(String meta, Optional<Path> certificates) throws IOException;
     }
 
     private static final Duration PATIENCE = Duration.ofSeconds(20);
@@ -49,7 +49,6 @@ public final class Rehearsal {
     private static final int LARGE_BATCHES = 10;
     private static final Map<String, String> SMALL_CACHE =
             Map.of("data.cache-max-memory-size", "256k");
-    private static final Map<String, String> BOTH_MODES = Map.of("tls.mode", "both");
 
     private static final String WRITE = "/write?db=rehearsal";
 
@@ -78,6 +77,7 @@ public final class Rehearsal {
         this.commands = commands;
         this.folder = new DevFolder(dir);
         folder.create();
+        NodeLogs.byNode(folder.logs(), "meta-1");
         this.plan = plan();
     }
 
@@ -90,13 +90,22 @@ public final class Rehearsal {
         Path dir = Files.createTempDirectory("anneal-rehearsal");
         try {
             Rehearsal rehearsal = new Rehearsal(context, dir, commands);
-            NodeLogs.byNode(rehearsal.folder.logs(), "meta-1");
             rehearsal.readConfiguration();
             rehearsal.firstStart();
             rehearsal.laterStart();
             try (ThreadScheduler threads = new ThreadScheduler("rehearsal")) {
                 WarmUp.rehearse(threads, context.clock());
             }
+        } finally {
+            remove(dir);
+        }
+    }
+
+    /** Runs commands beside a cluster that uses TLS. */
+    public static void runSecured(CommandContext context, Commands commands) throws IOException {
+        Path dir = Files.createTempDirectory("anneal-rehearsal");
+        try {
+            new Rehearsal(context, dir, commands).securedStart();
         } finally {
             remove(dir);
         }
@@ -137,13 +146,17 @@ public final class Rehearsal {
     }
 
     private void laterStart() throws IOException {
-        DevPlan secured = DevCertificates.secured(plan, folder, context);
-        DevNode meta = secured.metas().get(0).with(BOTH_MODES);
-        List<DevNode> datas = secured.datas().stream().map(node -> node.with(BOTH_MODES)).toList();
-        try (DevCluster cluster = started(new DevPlan(List.of(meta), datas))) {
+        try (DevCluster cluster = started(plan)) {
             queries();
             post(WRITE, lines(LARGE_BATCHES + 1, FEW_LINES));
-            commands.run(meta.address(), folder.certificates());
+            commands.run(plan.metas().getFirst().address(), Optional.empty());
+        }
+    }
+
+    private void securedStart() throws IOException {
+        DevPlan secured = DevCertificates.secured(plan, folder);
+        try (DevCluster cluster = started(secured)) {
+            commands.run(secured.metas().getFirst().address(), secured.certificates());
         }
     }
 

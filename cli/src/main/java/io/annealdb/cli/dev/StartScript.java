@@ -3,7 +3,6 @@ package io.annealdb.cli.dev;
 import io.annealdb.points.owned.OwnerOnly;
 import java.io.File;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,13 +18,9 @@ import java.util.stream.Collectors;
  * by exec, as the very process whose PID the node writes down.
  */
 final class StartScript {
-    private static final String MAIN = "io.annealdb.cli.Anneal";
-
-    private static final List<String> PASSED_ON =
+    /** The flags by which a node starts fast and becomes fast. */
+    private static final List<String> TUNING =
             List.of(
-                    "--add-",
-                    "--enable-native",
-                    "--sun-misc-unsafe",
                     "-XX:+UnlockDiagnosticVMOptions",
                     "-XX:+UnlockExperimentalVMOptions",
                     "-XX:ArchiveRelocationMode=",
@@ -34,6 +29,7 @@ final class StartScript {
                     "-XX:G1HeapRegionSize=",
                     "-XX:SharedArchiveFile=",
                     "-XX:AOTCache=",
+                    "-XX:-AOTReplayTraining",
                     "-Xlog:cds",
                     "-Xlog:aot",
                     "-Djdk.nio.maxCachedBufferSize=",
@@ -63,14 +59,15 @@ final class StartScript {
         OwnerOnly.write(config, node.toml().getBytes(StandardCharsets.UTF_8));
         OwnerOnly.correct(config); // settings may hold a secret
         List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(javaFlags());
+        command.add(ChildJava.executable());
+        command.addAll(ChildJava.flags(ChildJava.ACCESS));
+        command.addAll(ChildJava.flags(TUNING));
         command.add("-XX:+ExitOnOutOfMemoryError"); // half a node is worse than none
         command.add(
                 heap.endsWith("%")
                         ? "-XX:MaxRAMPercentage=" + heap.substring(0, heap.length() - 1)
                         : "-Xmx" + heap);
-        command.addAll(List.of("-cp", classPath(), MAIN, node.kind().command()));
+        command.addAll(List.of("-cp", classPath(), ChildJava.MAIN, node.kind().command()));
         command.addAll(List.of("--config", folder.config(node.name()).toString()));
         command.addAll(List.of("--pid-file", folder.pid(node.name()).toString()));
         command.addAll(List.of("--log-file", folder.log(node.name()).toString()));
@@ -84,16 +81,6 @@ final class StartScript {
                         + "\n");
         Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwxr-xr-x"));
         return script;
-    }
-
-    /**
-     * What this JVM was given to reach into the JDK, to start and to become fast, as a node needs
-     * it.
-     */
-    private static List<String> javaFlags() {
-        return ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-                .filter(flag -> PASSED_ON.stream().anyMatch(flag::startsWith))
-                .toList();
     }
 
     /**

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -22,14 +23,15 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * The launcher gives commands that ask nodes a class path of few jars: all that their code can
- * reach is there.
+ * The launcher gives commands that ask nodes a class path of few jars, and nodes one without those
+ * in lib/extra: all that their code can reach is there.
  */
 class CommandJarsTest {
     private static final Path LAUNCHER = Path.of("..", "anneal");
     private static final Pattern COMMAND = Pattern.compile("\\*\\\\ ([a-z]+)");
     private static final Pattern JARS =
             Pattern.compile("command_jars\\(\\) \\{.*?for name in ([^;]+);", Pattern.DOTALL);
+    private static final Pattern EXTRA_GROUPS = Pattern.compile("<extra.groups>([^<]+)<");
     private static final Pattern JAR = Pattern.compile("/([^/]+)\\.jar!");
 
     /** It names all commands, of which a command line looks at one. */
@@ -53,6 +55,20 @@ class CommandJarsTest {
                     .ifPresent(jar -> missing.add(jar + " for " + reached.getName()));
         }
         assertThat(missing).isEmpty();
+    }
+
+    @Test
+    @Tag("long")
+    void nodesReachNoExtraLibrary() throws IOException {
+        Matcher extra = EXTRA_GROUPS.matcher(Files.readString(Path.of("pom.xml")));
+        assertThat(extra.find()).isTrue();
+        List<String> groups = List.of(extra.group(1).split(","));
+        Predicate<String> isExtra = name -> groups.stream().anyMatch(name::startsWith);
+
+        assertThat(reachedBy(List.of("dataNode", "metaNode", "dev", "demo", "rehearse")))
+                .extracting(JavaClass::getName)
+                .noneMatch(isExtra);
+        assertThat(reachedBy(List.of("certs"))).extracting(JavaClass::getName).anyMatch(isExtra);
     }
 
     private static Set<JavaClass> reachedBy(List<String> commands) {

@@ -62,7 +62,7 @@ record PlannedCluster(
                 new NodesInProcess(new NodeStarter(context)),
                 free,
                 open,
-                DevCertificates.secured(open, folder, context));
+                DevCertificates.secured(open, folder));
     }
 
     /** Where the certificates lie. */

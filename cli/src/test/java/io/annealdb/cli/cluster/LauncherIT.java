@@ -122,6 +122,13 @@ class LauncherIT {
                     .asString()
                     .endsWith("shared objects file");
         }
+
+        // A library's class that an archived one needs, and that cannot be archived itself, is read
+        // from its jar before every main(): after all jars were opened, and signed ones verified.
+        ProcessBuilder node = new ProcessBuilder("sh", anneal, "data", "--help");
+        node.environment().put("JDK_JAVA_OPTIONS", "-Xlog:class+load");
+        assertThat(output(node).lines().filter(line -> line.contains("source: file:")))
+                .allMatch(line -> line.contains("/anneal-cli-") || line.contains("/picocli-"));
     }
 
     private static String output(ProcessBuilder builder) throws Exception {
@@ -139,7 +146,7 @@ class LauncherIT {
 
         assertThat(dir.resolve("run").resolve("data-1.start"))
                 .content()
-                .contains("-Djdk.nio.maxCachedBufferSize=", "-Xms96m");
+                .contains("-Djdk.nio.maxCachedBufferSize=", "-Xms96m", "-Djdk.util.jar.version=");
     }
 
     /** Some of them without the others would leave the second compiler without profiles. */

@@ -43,7 +43,7 @@ public final class S3Server implements AutoCloseable {
                                 "-XX:+UseSerialGC",
                                 "-XX:TieredStopAtLevel=1",
                                 "-cp",
-                                "target/s3-server/*:target/anneal/lib/*",
+                                "target/s3-server/*:target/anneal/lib/*:target/anneal/lib/extra/*",
                                 "org.gaul.s3proxy.Main",
                                 "--properties",
                                 config.toString())

@@ -42,15 +42,27 @@ public final class AppendOnlyTable<E> {
      * cache: a loop that only reads them waits for several at a time.
      */
     public void firstOfEach(int[] hashes, E[] into) {
+        int[] indexes = new int[hashes.length];
+        firstIndexOfEach(hashes, hashes.length, indexes);
+        for (int i = 0; i < hashes.length; i++) {
+            into[i] = indexes[i] < 0 ? null : element(indexes[i]);
+        }
+    }
+
+    /** The same by their places in the order of arrival, -1 where there is none. */
+    public void firstIndexOfEach(int[] hashes, int count, int[] into) {
         long[] table = slots;
         int mask = table.length - 1;
-        long[] found = new long[hashes.length];
-        for (int i = 0; i < hashes.length; i++) {
-            found[i] = (long) SLOTS.getAcquire(table, hashes[i] & mask);
+        for (int i = 0; i < count; i++) {
+            long slot = (long) SLOTS.getAcquire(table, hashes[i] & mask);
+            // Negative, without a branch, unless the slot has this hash.
+            int other = (int) (slot >>> Integer.SIZE) ^ hashes[i];
+            into[i] = (int) slot - 1 | (other | -other) >> Integer.SIZE - 1;
         }
-        for (int i = 0; i < hashes.length; i++) {
-            boolean isFirst = found[i] != FREE && (int) (found[i] >>> Integer.SIZE) == hashes[i];
-            into[i] = isFirst ? element((int) found[i] - 1) : first(hashes[i]);
+        for (int i = 0; i < count; i++) {
+            if (into[i] < 0) {
+                into[i] = indexOf(hashes[i], null);
+            }
         }
     }
 

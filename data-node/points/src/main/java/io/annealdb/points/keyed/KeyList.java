@@ -8,6 +8,10 @@ public interface KeyList {
 
     SeriesKey key(int index);
 
-    /** Of the key in the first {@code length} bytes; -1 if the list does not have it. */
-    int indexOf(byte[] key, int length);
+    /**
+     * Looks up some keys.
+     *
+     * @param indexes receives the index of each; -1 if the list does not have it
+     */
+    void indexesOf(KeyBatch keys, int[] indexes);
 }

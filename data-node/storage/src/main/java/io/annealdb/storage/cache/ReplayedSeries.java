@@ -1,9 +1,9 @@
 package io.annealdb.storage.cache;
 
 import io.annealdb.points.AppendOnlyTable;
-import io.annealdb.points.ByteHash;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.codec.ByteReader;
+import io.annealdb.points.keyed.KeyBatch;
 import io.annealdb.points.keyed.KeyList;
 import java.util.Arrays;
 import java.util.function.Consumer;
@@ -17,6 +17,13 @@ public final class ReplayedSeries implements KeyList {
     private final Consumer<CachedSeries> numbered;
     private int next;
 
+    // The steps of a lookup.
+    private final int[] hashes = new int[KeyBatch.SIZE_MAX];
+    private final CachedSeries[] candidates = new CachedSeries[KeyBatch.SIZE_MAX];
+    private final SeriesKey[] candidateKeys = new SeriesKey[KeyBatch.SIZE_MAX];
+    private final byte[][] candidateBytes = new byte[KeyBatch.SIZE_MAX][];
+    private final int[] lengths = new int[KeyBatch.SIZE_MAX];
+
     ReplayedSeries(AppendOnlyTable<CachedSeries> series, Consumer<CachedSeries> numbered) {
         this.series = series;
         this.numbered = numbered;
@@ -29,7 +36,7 @@ public final class ReplayedSeries implements KeyList {
     public CachedSeries read(ByteReader in) {
         if (next >= series.size() || !in.skipSeries(series.get(next).key())) {
             SeriesKey key = in.readSeries();
-            next = indexOf(key.hashCode(), key.bytes(), key.bytes().length);
+            next = indexOf(key);
             if (next < 0) {
                 next = series.size();
                 series.add(key.hashCode(), new CachedSeries(key, CachedSeries.NO_ID));
@@ -48,21 +55,45 @@ public final class ReplayedSeries implements KeyList {
         return series.get(index).key();
     }
 
-    @Override
-    public int indexOf(byte[] key, int length) {
-        return indexOf(ByteHash.of(key, 0, length), key, length);
-    }
-
-    private int indexOf(int hash, byte[] key, int length) {
-        int first = series.indexOf(hash, null);
-        return first < 0 || hasKey(series.get(first), key, length)
+    private int indexOf(SeriesKey key) {
+        int first = series.indexOf(key.hashCode(), null);
+        return first < 0 || key(first).equals(key)
                 ? first
-                : series.indexOf(hash, other -> hasKey(other, key, length));
+                : series.indexOf(key.hashCode(), other -> other.key().equals(key));
     }
 
-    private static boolean hasKey(CachedSeries series, byte[] key, int length) {
-        byte[] own = series.key().bytes();
-        return Arrays.equals(own, 0, own.length, key, 0, length);
+    /**
+     * The way from a slot to a key's bytes misses the processor's cache at each step. So each step
+     * is taken for all keys in a short loop, whose misses overlap.
+     */
+    @Override
+    public void indexesOf(KeyBatch keys, int[] indexes) {
+        int count = series.size() == 0 ? 0 : keys.size();
+        Arrays.fill(indexes, -1);
+        for (int i = 0; i < count; i++) {
+            hashes[i] = keys.hash(i);
+        }
+        series.firstIndexOfEach(hashes, count, indexes);
+        for (int i = 0; i < count; i++) {
+            candidates[i] = series.get(Math.max(0, indexes[i]));
+        }
+        for (int i = 0; i < count; i++) {
+            candidateKeys[i] = candidates[i].key();
+        }
+        for (int i = 0; i < count; i++) {
+            candidateBytes[i] = candidateKeys[i].bytes();
+        }
+        for (int i = 0; i < count; i++) {
+            lengths[i] = candidateBytes[i].length;
+        }
+        for (int i = 0; i < count; i++) {
+            boolean isFirst = lengths[i] == keys.length(i) && keys.isEqual(i, candidateBytes[i]);
+            if (indexes[i] >= 0 && !isFirst) {
+                int at = i;
+                indexes[i] =
+                        series.indexOf(hashes[i], other -> keys.isEqual(at, other.key().bytes()));
+            }
+        }
     }
 
     /**

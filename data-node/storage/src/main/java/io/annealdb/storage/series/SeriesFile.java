@@ -3,6 +3,7 @@ package io.annealdb.storage.series;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesSketch;
 import io.annealdb.points.codec.ByteReader;
+import io.annealdb.points.keyed.KeyBatch;
 import io.annealdb.points.keyed.KeyList;
 import io.annealdb.storage.disk.Directory;
 import io.annealdb.storage.disk.PinnedFile;
@@ -172,12 +173,23 @@ public final class SeriesFile extends PinnedFile implements SeriesSet {
      */
     public void findAll(KeyList wanted, int[] into) {
         scanned = true;
-        for (TableCursor cursor = keys.cursor(); cursor.next(); ) {
-            int index = wanted.indexOf(cursor.key(), cursor.length());
-            if (index >= 0) {
-                into[index] = cursor.number();
+        KeyBatch batch = new KeyBatch();
+        int[] numbersOfBatch = new int[KeyBatch.SIZE_MAX];
+        int[] indexes = new int[KeyBatch.SIZE_MAX];
+        TableCursor cursor = keys.cursor();
+        do {
+            batch.clear();
+            while (batch.size() < KeyBatch.SIZE_MAX && cursor.next()) {
+                numbersOfBatch[batch.size()] = cursor.number();
+                batch.add(cursor.key(), cursor.length());
             }
-        }
+            wanted.indexesOf(batch, indexes);
+            for (int at = 0; at < batch.size(); at++) {
+                if (indexes[at] >= 0) {
+                    into[indexes[at]] = numbersOfBatch[at];
+                }
+            }
+        } while (batch.size() == KeyBatch.SIZE_MAX);
     }
 
     /** Whether {@link #findAll} was called before. */

@@ -82,7 +82,7 @@ public final class GroupHeads {
         this.form = form;
         this.bytesMax = context.room().share() / (form.ordered() ? SUBQUERY_SHARE : 1);
         this.context = context.part();
-        this.held = new HeldHeads(form);
+        this.held = new HeldHeads(tags, form);
     }
 
     /**
@@ -262,6 +262,6 @@ public final class GroupHeads {
 
     private void spill() {
         spilled.add(held.writeTo(new SpilledRuns.Writer(context)));
-        held = new HeldHeads(form);
+        held = new HeldHeads(tags, form);
     }
 }

@@ -8,9 +8,11 @@ import io.annealdb.points.SeriesColumns.Column;
 import io.annealdb.query.SpilledBlocks;
 import io.annealdb.query.StoredRun;
 import io.annealdb.query.exec.GroupKey;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
@@ -20,56 +22,84 @@ final class HeldHeads implements SortedGroups {
     /** What a run takes beside itself and the text of its group. */
     private static final int HEAD_BYTES = 100;
 
-    /**
-     * Rows of one series and source.
-     *
-     * @param place where they are held
-     * @param types of their columns
-     */
-    private record Head(GroupKey group, long place, FieldType[] types) {
-        Head at(long other) {
-            return new Head(group, other, types);
-        }
-    }
+    private static final VarHandle LONGS =
+            MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
+    private static final VarHandle INTS =
+            MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
 
+    /** Of a head, after its group. */
+    private static final int TAIL_BYTES = Long.BYTES + Integer.BYTES;
+
+    private final List<String> tags;
     private final HeadForm form;
     private final PackedRuns held;
-    private List<Head> heads = new ArrayList<>();
+
+    /** Inverts places where groups descend: a reversed sort then has a group's runs in order. */
+    private final long placeMask;
+
+    /**
+     * One for the rows of each series and source: the group, where the rows are held, the index of
+     * their types. As one array it is its own sort key, and one object for the collector to copy.
+     */
+    private List<byte[]> heads = new ArrayList<>();
+
+    /** Of the columns, each time they change: a run mostly has those of the one before. */
+    private final List<FieldType[]> types = new ArrayList<>();
+
     private long bytes;
-    private FieldType[] types; // of the run that came last, which the next one mostly shares
 
     // The heads of the group that was given last.
     private int from;
     private int to;
 
-    HeldHeads(HeadForm form) {
+    /**
+     * @param tags of the groups
+     */
+    HeldHeads(List<String> tags, HeadForm form) {
+        this.tags = tags;
         this.form = form;
         this.held = new PackedRuns(form.columns());
-        this.types = form.types();
+        this.placeMask = form.groupsAscend() ? 0 : -1;
+        types.add(form.types());
     }
 
     /** Takes the first rows of a run. */
     void add(GroupKey group, SeriesColumns run, int rows) {
         long place = held.add(Runs.rowByRow(0, run, rows, form.columns()));
-        add(new Head(group, place, typesOf(run.columns())));
+        add(group, place, typesOf(run.columns()));
     }
 
-    private void add(Head head) {
+    private void add(GroupKey group, long place, FieldType[] ofRun) {
+        if (ofRun != types.getLast()) {
+            types.add(ofRun);
+        }
+        int length = group.bytes().length;
+        byte[] head = Arrays.copyOf(group.bytes(), length + TAIL_BYTES);
+        LONGS.set(head, length, place ^ placeMask);
+        INTS.set(head, length + Long.BYTES, types.size() - 1);
         heads.add(head);
-        bytes += HEAD_BYTES + head.group.bytes().length + held.bytes(head.place);
+        bytes += HEAD_BYTES + length + held.bytes(place);
+    }
+
+    private long place(byte[] head) {
+        return (long) LONGS.get(head, head.length - TAIL_BYTES) ^ placeMask;
+    }
+
+    private FieldType[] types(byte[] head) {
+        return types.get((int) INTS.get(head, head.length - Integer.BYTES));
     }
 
     /** A field that has several types is read in that of each source. */
     private FieldType[] typesOf(Column[] columns) {
-        FieldType[] own = types;
+        FieldType[] last = types.getLast();
+        FieldType[] own = last;
         for (int field = 0; field < own.length; field++) {
             FieldType type = columns[field].type();
             if (type != null && type != own[field]) {
-                own = own == types ? own.clone() : own;
+                own = own == last ? own.clone() : own;
                 own[field] = type;
             }
         }
-        types = own;
         return own;
     }
 
@@ -79,16 +109,10 @@ final class HeldHeads implements SortedGroups {
 
     /** By group; runs of one group stay in the order in which they were read. */
     HeldHeads sort() {
-        boolean ascending = form.groupsAscend();
-        if (!ascending) {
-            Collections.reverse(heads);
-        }
-        Head[] sorted = heads.toArray(Head[]::new);
-        KeySort.sort(sorted, head -> head.group.bytes());
-        heads = new ArrayList<>(Arrays.asList(sorted));
-        if (!ascending) {
-            Collections.reverse(heads);
-        }
+        byte[][] sorted = heads.toArray(byte[][]::new);
+        KeySort.sort(sorted, head -> head);
+        List<byte[]> ascending = Arrays.asList(sorted);
+        heads = new ArrayList<>(form.groupsAscend() ? ascending : ascending.reversed());
         from = 0;
         to = 0;
         return this;
@@ -107,40 +131,43 @@ final class HeldHeads implements SortedGroups {
         if (surplus < heads.size() / 4) {
             return this;
         }
-        HeldHeads kept = new HeldHeads(form);
+        HeldHeads kept = new HeldHeads(tags, form);
         while (hasNext()) {
-            next();
+            GroupKey group = next();
             if (first.leavesMostOf(rowCount())) {
-                keepFirstRows(first, kept);
+                keepFirstRows(group, first, kept);
             } else {
-                ofGroup().forEach(head -> kept.add(head.at(kept.held.add(held, head.place))));
+                for (byte[] head : ofGroup()) {
+                    kept.add(group, kept.held.add(held, place(head)), types(head));
+                }
             }
         }
         return kept;
     }
 
-    private void keepFirstRows(FirstRows first, HeldHeads kept) {
+    private void keepFirstRows(GroupKey group, FirstRows first, HeldHeads kept) {
         int[] counts = first.counts(Each.map(ofGroup(), this::byColumn), form.ordered());
         for (int i = 0; i < counts.length; i++) {
             if (counts[i] > 0) {
-                Head head = heads.get(from + i);
-                kept.add(head.at(kept.held.add(Runs.first(held.get(head.place), counts[i]))));
+                byte[] head = heads.get(from + i);
+                StoredRun rows = Runs.first(held.get(place(head)), counts[i]);
+                kept.add(group, kept.held.add(rows), types(head));
             }
         }
     }
 
     /** The heads of the group that was given last. */
-    private List<Head> ofGroup() {
+    private List<byte[]> ofGroup() {
         return heads.subList(from, to);
     }
 
-    private SeriesColumns byColumn(Head head) {
-        return Runs.byColumn(held.get(head.place), head.types);
+    private SeriesColumns byColumn(byte[] head) {
+        return Runs.byColumn(held.get(place(head)), types(head));
     }
 
     /** Writes all runs in their present order. */
     SpilledBlocks writeTo(SpilledRuns.Writer out) {
-        for (Head head : heads) {
+        for (byte[] head : heads) {
             SeriesColumns run = byColumn(head);
             out.add(run, 0, run.size(), 0);
         }
@@ -158,8 +185,8 @@ final class HeldHeads implements SortedGroups {
             throw new NoSuchElementException("no more groups");
         }
         from = to;
-        GroupKey group = heads.get(to++).group;
-        while (to < heads.size() && heads.get(to).group.equals(group)) {
+        GroupKey group = GroupKey.atStartOf(heads.get(to++), tags);
+        while (to < heads.size() && group.isAtStartOf(heads.get(to))) {
             to++;
         }
         return group;
@@ -168,7 +195,7 @@ final class HeldHeads implements SortedGroups {
     private long rowCount() {
         long rows = 0;
         for (int head = from; head < to; head++) {
-            rows += held.rows(heads.get(head).place);
+            rows += held.rows(place(heads.get(head)));
         }
         return rows;
     }
@@ -186,7 +213,7 @@ final class HeldHeads implements SortedGroups {
     private List<StoredRun> runs() {
         List<StoredRun> runs = new ArrayList<>(to - from);
         for (int head = from; head < to; head++) {
-            runs.add(held.get(heads.get(head).place));
+            runs.add(held.get(place(heads.get(head))));
         }
         return runs;
     }

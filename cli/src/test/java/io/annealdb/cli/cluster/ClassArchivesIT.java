@@ -17,6 +17,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The launcher's making of archives under faults, with scripts in place of java and sync. */
 class ClassArchivesIT {
@@ -77,6 +79,25 @@ class ClassArchivesIT {
 
         assertThat(calls()).containsExactly("recording", "fsync aot", "fsync jsa");
         assertThat(files()).containsExactlyInAnyOrderElementsOf(ARCHIVED);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"classes.aot", "classes.jsa"})
+    void aDamagedArchiveIsMadeAgain(String name) throws Exception {
+        output(launch());
+        Files.writeString(lib.resolve(name), "clasSes\n");
+
+        assertThat(output(launch())).contains(WITH_CACHE);
+        assertThat(lib.resolve(name)).hasContent("classes");
+    }
+
+    @Test
+    void aDamagedArchiveIsNotUsedWhileAnotherNodeMakesItAgain() throws Exception {
+        output(launch());
+        Files.writeString(lib.resolve("classes.aot"), "clasSes\n");
+        launchAndHold();
+
+        assertThat(output(launch())).contains(WITHOUT_CACHE);
     }
 
     @Test

@@ -20,7 +20,7 @@ import java.util.random.RandomGenerator;
 
 /** The {@code anneal} command: wires the world to {@link RootCommand} and exits with its code. */
 public final class Anneal {
-    private static final Set<String> NODE_COMMANDS = Set.of("data", "meta", "dev", "rehearse");
+    private static final Set<String> NODE_COMMANDS = Set.of("data", "meta", "dev");
 
     private Anneal() {}
 
@@ -29,7 +29,7 @@ public final class Anneal {
         System.setErr(utf8(FileDescriptor.err));
         System.setProperty("java.util.logging.config.class", NoLog.class.getName());
         configureNetty();
-        if (arguments.length > 0 && NODE_COMMANDS.contains(arguments[0])) {
+        if (runsNodes(arguments)) {
             openJarsInBackground();
             configureJetty();
         }
@@ -46,6 +46,12 @@ public final class Anneal {
         int exitCode = run(context, arguments);
         System.out.flush();
         System.exit(exitCode);
+    }
+
+    /** A rehearsal without options is the one whose classes nodes get. */
+    private static boolean runsNodes(String[] arguments) {
+        return arguments.length > 0 && NODE_COMMANDS.contains(arguments[0])
+                || arguments.length == 1 && arguments[0].equals("rehearse");
     }
 
     /** Nodes never get to the message: the JVM ends them when their heap is full. */

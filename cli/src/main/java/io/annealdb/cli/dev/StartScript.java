@@ -26,6 +26,7 @@ final class StartScript {
                     "-XX:ArchiveRelocationMode=",
                     "-Xms",
                     "-XX:G1ExpandByPercentOfAvailable=",
+                    "-XX:G1MaxNewSizePercent=",
                     "-XX:G1HeapRegionSize=",
                     "-XX:SharedArchiveFile=",
                     "-XX:AOTCache=",

@@ -8,6 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -72,6 +74,24 @@ class LauncherIT {
             throws Exception {
         assertThat(flags("data", heap, options + " -XX:+PrintFlagsFinal"))
                 .containsPattern("G1HeapRegionSize += " + (megabytes << 20) + " ");
+    }
+
+    /** Else G1 marks without end while live objects fill too little of the heap to enlarge it. */
+    @ParameterizedTest
+    @Tag("long")
+    @EnabledOnJre(JRE.JAVA_25)
+    @CsvSource({"data", "meta"})
+    void youngObjectsFitIntoWhatAGrowingHeapKeepsFree(String node) throws Exception {
+        String flags = flags(node, "", "-XX:+UnlockExperimentalVMOptions -XX:+PrintFlagsFinal");
+
+        assertThat(value(flags, "G1MaxNewSizePercent") + value(flags, "G1HeapWastePercent"))
+                .isLessThanOrEqualTo(value(flags, "MinHeapFreeRatio"));
+    }
+
+    private static int value(String flags, String name) {
+        Matcher flag = Pattern.compile(" " + name + " += (\\d+) ").matcher(flags);
+        assertThat(flag.find()).as(name).isTrue();
+        return Integer.parseInt(flag.group(1));
     }
 
     /** What the JVM of a node prints of its flags. */

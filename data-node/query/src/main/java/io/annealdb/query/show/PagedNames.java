@@ -18,6 +18,8 @@ final class PagedNames<T extends Page.Name<T>> implements Iterator<T> {
     /** The first page is small: a LIMIT mostly wants no more. */
     private static final long FIRST_BYTES = 256 << 10;
 
+    private static final long LARGE_BYTES = 8 << 20;
+
     /** Of a first page, for each name that is read: shards share it, and names may be long. */
     private static final long NAME_BYTES = 4 << 10;
 
@@ -36,15 +38,28 @@ final class PagedNames<T extends Page.Name<T>> implements Iterator<T> {
 
     /** Reads the first page. */
     PagedNames(List<Source<T>> sources, QueryContext context) {
-        this(sources, Long.MAX_VALUE, context);
+        this(sources, FIRST_BYTES, context);
     }
 
     /**
      * @param expected how many names will be read; more may be
      */
-    PagedNames(List<Source<T>> sources, long expected, QueryContext context) {
-        this.pageBytes =
-                Math.min(FIRST_BYTES, LongMath.saturatedMultiply(expected, NAME_BYTES)) / GROWTH;
+    static <T extends Page.Name<T>> PagedNames<T> first(
+            List<Source<T>> sources, long expected, QueryContext context) {
+        long bytes = Math.min(FIRST_BYTES, LongMath.saturatedMultiply(expected, NAME_BYTES));
+        return new PagedNames<>(sources, bytes, context);
+    }
+
+    /**
+     * For sources that apply a limit themselves, and pass over much of their index for each page.
+     */
+    static <T extends Page.Name<T>> PagedNames<T> inLargePages(
+            List<Source<T>> sources, QueryContext context) {
+        return new PagedNames<>(sources, LARGE_BYTES, context);
+    }
+
+    private PagedNames(List<Source<T>> sources, long firstBytes, QueryContext context) {
+        this.pageBytes = firstBytes / GROWTH;
         this.sources = List.copyOf(sources);
         this.context = context;
         read(null);

@@ -150,7 +150,7 @@ final class SchemaReader implements AutoCloseable {
 
     /** The series that match, of which only so many will be read. */
     PagedNames<SeriesKey> firstSeries(List<Source.Measurement> sources, long count) {
-        return new PagedNames<>(seriesPages(sources, UnaryOperator.identity()), count, context);
+        return PagedNames.first(seriesPages(sources, UnaryOperator.identity()), count, context);
     }
 
     private List<PagedNames.Source<SeriesKey>> seriesPages(
@@ -226,7 +226,7 @@ final class SchemaReader implements AutoCloseable {
                         all.add(names.tagValues(shards, one, valuesMax));
                     }
                 });
-        return new PagedNames<>(all, context);
+        return PagedNames.inLargePages(all, context);
     }
 
     /**
@@ -248,7 +248,7 @@ final class SchemaReader implements AutoCloseable {
                                     Set.of(tag))));
             all.add(names.tagValues(place.shards, parts, valuesMax));
         }
-        return new PagedNames<>(all, context);
+        return PagedNames.inLargePages(all, context);
     }
 
     /** Of the tags that matching series have, those that a filter picks. */

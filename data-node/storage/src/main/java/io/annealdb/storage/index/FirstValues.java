@@ -38,6 +38,15 @@ final class FirstValues {
         return wanted.after();
     }
 
+    long bytesMax() {
+        return wanted.bytesMax();
+    }
+
+    /** How many of the first values of a measurement are needed. */
+    long valuesMax() {
+        return valuesMax;
+    }
+
     /** How many values of a measurement are wanted, about. */
     long room() {
         return Math.min(valuesMax, 1 + wanted.bytesMax() / VALUE_BYTES_MIN);

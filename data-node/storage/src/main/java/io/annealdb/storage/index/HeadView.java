@@ -6,12 +6,14 @@ import io.annealdb.points.regex.TextPattern;
 import io.annealdb.storage.series.KeyVisitor;
 import io.annealdb.storage.series.Names;
 import io.annealdb.storage.series.SeriesSet;
+import io.annealdb.storage.series.SeriesUnion;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import org.roaringbitmap.IntConsumer;
 import org.roaringbitmap.RoaringBitmap;
 
 /**
@@ -111,15 +113,14 @@ final class HeadView implements SeriesSet {
 
         @Override
         public RoaringBitmap ofAny(List<String> some) {
-            RoaringBitmap found = new RoaringBitmap();
+            SeriesUnion found = new SeriesUnion();
             for (List<String> batch : Lists.partition(some, NAMES_A_LOCK)) {
                 locked(() -> {
                     batch.forEach(name -> names.addSeries(name, numbers, found));
                     return found;
                 });
             }
-            found.and(numbers);
-            return found;
+            return found.finish(numbers);
         }
 
         @Override
@@ -158,6 +159,21 @@ final class HeadView implements SeriesSet {
                             visitor.test(
                                     locked(() -> names.nameAt(at)),
                                     locked(() -> names.seriesAt(at, known))));
+        }
+
+        @Override
+        public void forEachPostings(RoaringBitmap among, BiPredicate<String, Postings> visitor) {
+            IntStream.range(0, size())
+                    .allMatch(at ->
+                            visitor.test(
+                                    locked(() -> names.nameAt(at)),
+                                    each -> forEachSeries(at, each)));
+        }
+
+        private void forEachSeries(int at, IntConsumer each) {
+            synchronized (lock) {
+                names.forEachSeries(at, each);
+            }
         }
     }
 }

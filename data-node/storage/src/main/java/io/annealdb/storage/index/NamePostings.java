@@ -6,8 +6,9 @@ import io.annealdb.points.Each;
 import io.annealdb.points.KeySort;
 import io.annealdb.points.regex.Prefix;
 import io.annealdb.points.regex.TextPattern;
-import io.annealdb.storage.series.Bitmaps;
 import io.annealdb.storage.series.Names;
+import io.annealdb.storage.series.SeriesUnion;
+import io.annealdb.storage.series.WantedNumbers;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -15,6 +16,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
+import org.roaringbitmap.IntConsumer;
 import org.roaringbitmap.RoaringBitmap;
 
 /**
@@ -200,6 +202,21 @@ final class NamePostings implements Names {
                 .allMatch(at -> visitor.test(nameAt(at), seriesAt(at, among)));
     }
 
+    @Override
+    public void forEachPostings(RoaringBitmap among, BiPredicate<String, Postings> visitor) {
+        IntStream.range(0, count)
+                .allMatch(at -> visitor.test(nameAt(at), each -> forEachSeries(at, each)));
+    }
+
+    /** Visits the series of the name of a number. */
+    void forEachSeries(int at, IntConsumer each) {
+        if (series[at] >= 0) {
+            each.accept(series[at]);
+        } else {
+            shared[~series[at]].forEach(each);
+        }
+    }
+
     /** Grows with each series after the first. */
     @Override
     public long postingsBytes(String name) {
@@ -240,27 +257,26 @@ final class NamePostings implements Names {
         if (names.length == count) {
             return RoaringBitmap.and(ofAll(), among);
         }
-        RoaringBitmap found = new RoaringBitmap();
+        SeriesUnion found = new SeriesUnion();
         for (int at : names) {
             addSeries(at, among, found);
         }
-        found.and(among);
-        return found;
+        return found.finish(among);
     }
 
-    /** Adds those of some series that have a name, and perhaps one other. */
-    void addSeries(String name, RoaringBitmap among, RoaringBitmap found) {
+    /** Adds those of some series that have a name, and perhaps others. */
+    void addSeries(String name, RoaringBitmap among, SeriesUnion found) {
         int at = find(name);
         if (at >= 0) {
             addSeries(at, among, found);
         }
     }
 
-    private void addSeries(int at, RoaringBitmap among, RoaringBitmap found) {
+    private void addSeries(int at, RoaringBitmap among, SeriesUnion found) {
         if (series[at] >= 0) {
-            found.add(series[at]);
+            found.accept(series[at]);
         } else {
-            Bitmaps.addTo(found, RoaringBitmap.and(shared[~series[at]], among));
+            found.add(shared[~series[at]], among);
         }
     }
 
@@ -287,12 +303,9 @@ final class NamePostings implements Names {
             found.set(0, count);
             return new Found(text, end, found);
         }
+        WantedNumbers wanted = new WantedNumbers(some);
         for (int at = 0; at < count; at++) {
-            boolean meets =
-                    series[at] >= 0
-                            ? some.contains(series[at])
-                            : RoaringBitmap.intersects(shared[~series[at]], some);
-            if (meets) {
+            if (series[at] >= 0 ? wanted.has(series[at]) : wanted.hasAny(shared[~series[at]])) {
                 found.set(at);
             }
         }

@@ -1,7 +1,10 @@
 package io.annealdb.storage.index;
 
+import io.annealdb.points.Each;
 import io.annealdb.storage.series.Names;
 import io.annealdb.storage.series.SeriesSet;
+import io.annealdb.storage.series.WantedNumbers;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -17,8 +20,14 @@ final class SubsetNames {
     /** Reading the key of a series costs about as much as passing over so many names. */
     static final int KEY_COST = 32;
 
-    /** Or as much as trying so many tags on a measurement. */
-    private static final int PAIRS_A_KEY = 8;
+    /** Parsing a key costs as much as passing over so many. */
+    static final int PARSED_KEY_COST = 2 * KEY_COST;
+
+    /** And so does trying a tag on a measurement. */
+    private static final int PAIR_COST = 8;
+
+    /** With more tags, a key of each measurement is read first. */
+    private static final int TRIED_TAGS_MAX = 16;
 
     private final SeriesSet set;
     private final RoaringBitmap some;
@@ -76,8 +85,8 @@ final class SubsetNames {
     }
 
     /**
-     * Tries each tag on each measurement; where these pairs far outnumber the series, reads the
-     * keys.
+     * Takes the cheapest way: tries each tag on each of few measurements, reads the keys of few
+     * series, or joins the tags with many measurements.
      *
      * @param tagsOf a measurement's, to be added to
      */
@@ -90,20 +99,55 @@ final class SubsetNames {
                     return true;
                 });
 
-        if (size * PAIRS_A_KEY < (long) measurements.size() * set.tags().size()) {
+        long keysCost = size * PARSED_KEY_COST;
+        long pairsCost = (long) measurements.size() * set.tags().size() * PAIR_COST;
+        long joinCost =
+                measurements.size() > MeasurementJoin.MEASUREMENTS_MAX
+                        ? Long.MAX_VALUE
+                        : MeasurementJoin.cost(set, set.tags().size(), set.tags().size());
+        if (joinCost < Math.min(keysCost, pairsCost)) {
+            addJoined(List.copyOf(measurements), tagsOf);
+        } else if (keysCost < pairsCost) {
             set.forEach(some, key -> tagsOf.apply(key.measurement()).addAll(key.tags().keySet()));
-            return;
+        } else {
+            addOfPairs(measurements, tagsOf);
         }
+    }
+
+    private void addJoined(List<String> measurements, Function<String, Set<String>> tagsOf) {
+        List<Set<String>> tags = Each.map(measurements, tagsOf);
+        MeasurementJoin.forEachRange(
+                set,
+                some,
+                measurements,
+                join -> {
+                    List<String> ofAll = new ArrayList<>();
+                    for (String tag : set.tags()) {
+                        RoaringBitmap having =
+                                RoaringBitmap.and(set.values(tag).ofAll(), join.series());
+                        if (having.getCardinality() == join.series().getCardinality()) {
+                            ofAll.add(tag);
+                        } else {
+                            join.forEachMeasurement(
+                                    having::forEach, ordinal -> tags.get(ordinal).add(tag));
+                        }
+                    }
+                    join.forEachMeasurement(
+                            join.series()::forEach, ordinal -> tags.get(ordinal).addAll(ofAll));
+                });
+    }
+
+    private void addOfPairs(Set<String> measurements, Function<String, Set<String>> tagsOf) {
         Map<String, RoaringBitmap> tagged = new HashMap<>();
         set.tags().forEach(tag -> tagged.put(tag, set.values(tag).ofAll()));
-        if (measurements.size() > 1 && tagged.size() > 2 * PAIRS_A_KEY) {
+        if (measurements.size() > 1 && tagged.size() > TRIED_TAGS_MAX) {
             addFirstKeys(measurements, tagged, tagsOf);
         }
         for (String name : measurements) {
             Set<String> tags = tagsOf.apply(name);
-            RoaringBitmap members = tagged.isEmpty() ? null : membersOf(name);
+            WantedNumbers members = tagged.isEmpty() ? null : new WantedNumbers(membersOf(name));
             tagged.forEach((tag, having) -> {
-                if (!tags.contains(tag) && RoaringBitmap.intersects(having, members)) {
+                if (!tags.contains(tag) && members.hasAny(having)) {
                     tags.add(tag);
                 }
             });

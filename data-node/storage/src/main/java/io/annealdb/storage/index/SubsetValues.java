@@ -5,7 +5,9 @@ import io.annealdb.points.TagFinder;
 import io.annealdb.points.TagValue;
 import io.annealdb.storage.series.Names;
 import io.annealdb.storage.series.SeriesSet;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -14,11 +16,14 @@ import org.roaringbitmap.RoaringBitmap;
 /**
  * Adds the tag values of some series of a set to a page, measurement by measurement. The values of
  * a tag are kept for all measurements together, so a measurement with a small part of them is read
- * from its keys. For one thread.
+ * from its keys, and many measurements are joined with them at once. For one thread.
  */
 final class SubsetValues {
     /** Finding the values of a tag costs as much as passing over so many. */
     private static final int LOOKUP_COST = 16;
+
+    /** And so does finding the series of a measurement, and the first of their keys. */
+    private static final int MEASUREMENT_COST = 64;
 
     /** And so does reading one key after another. */
     private static final int NEXT_KEY_COST = 2;
@@ -46,6 +51,11 @@ final class SubsetValues {
     /** Those that are wanted and that the set has, sorted. */
     private final String[] tags;
 
+    private final int keyCost;
+
+    /** Of the measurements that were added one by one. */
+    private long cost;
+
     SubsetValues(SeriesSet set, RoaringBitmap some, Set<String> wanted, FirstValues page) {
         this.set = set;
         this.some = some;
@@ -53,6 +63,8 @@ final class SubsetValues {
         this.after = page.after();
         this.page = page;
         this.tags = wanted.stream().filter(set.tags()::contains).sorted().toArray(String[]::new);
+        this.keyCost =
+                tags.length > FOUND_TAGS_MAX ? SubsetNames.PARSED_KEY_COST : SubsetNames.KEY_COST;
     }
 
     /**
@@ -64,28 +76,66 @@ final class SubsetValues {
         }
         long valuesCost =
                 Arrays.stream(tags).mapToLong(tag -> LOOKUP_COST + set.values(tag).size()).sum();
-        String first = after == null ? "" : after.measurement();
+        if (only.isPresent()) {
+            add(only.get(), valuesCost);
+            return;
+        }
+        List<String> others = addUntilJoinPays(valuesCost);
+        others.removeIf(this::isLeftOut);
+        others.sort(null);
+        int joined = others.isEmpty() ? 0 : new JoinedValues(others, page).addAll(set, some, tags);
+        others.subList(joined, others.size()).forEach(name -> add(name, valuesCost));
+    }
+
+    /**
+     * The first measurements may fill the page, as with a tag that has a value for each series,
+     * whereas a join passes over all.
+     *
+     * @return the measurements that are still to be added
+     */
+    private List<String> addUntilJoinPays(long valuesCost) {
+        long size = RoaringBitmap.andCardinality(some, set.numbers());
+        long measurements = Math.min(size, set.measurements().size());
+        long separateCost =
+                measurements * MEASUREMENT_COST
+                        + Math.min(size * keyCost, measurements * valuesCost);
+        long joinCost = MeasurementJoin.cost(set, valuesCost, tags.length);
+        long budget = joinCost < separateCost ? joinCost / ATTEMPT_SHARE : Long.MAX_VALUE;
+        List<String> others = new ArrayList<>();
         Names.Visitor visitor =
                 name -> {
-                    if (page.isLeftOut(new TagValue(name, "", ""))) {
+                    if (isLeftOut(name)) {
                         return false;
                     }
-                    if (name.compareTo(first) >= 0) {
+                    boolean begun = after != null && name.compareTo(after.measurement()) <= 0;
+                    if (begun
+                            || cost < budget
+                            || others.size() == MeasurementJoin.MEASUREMENTS_MAX) {
                         add(name, valuesCost);
-                        page.endMeasurement();
+                    } else {
+                        others.add(name);
                     }
                     return true;
                 };
-        only.ifPresentOrElse(
-                visitor::name, () -> new SubsetNames(set, some).forEachMeasurement(null, visitor));
+        new SubsetNames(set, some).forEachMeasurement(null, visitor);
+        return others;
+    }
+
+    private boolean isLeftOut(String measurement) {
+        return page.isLeftOut(new TagValue(measurement, "", ""));
     }
 
     private void add(String measurement, long valuesCost) {
+        if (isLeftOut(measurement)
+                || after != null && measurement.compareTo(after.measurement()) < 0) {
+            return;
+        }
         RoaringBitmap members = set.measurements().of(measurement);
         long all = members.getLongCardinality();
         members.and(some);
         long count = members.getLongCardinality();
-        long keysCost = count * SubsetNames.KEY_COST;
+        long keysCost = count * keyCost;
+        cost += MEASUREMENT_COST + Math.min(keysCost, valuesCost);
         // If each series has a value of its own, and these are spread evenly among the others.
         long pageCost = count <= page.room() ? valuesCost : valuesCost * page.room() / count;
         if (keysCost < valuesCost || all <= WALKED_KEYS_MAX && all * NEXT_KEY_COST < valuesCost) {
@@ -98,6 +148,7 @@ final class SubsetValues {
         } else {
             addOfValues(measurement, members, Long.MAX_VALUE);
         }
+        page.endMeasurement();
     }
 
     /** Adds the values of each key that it is given. */

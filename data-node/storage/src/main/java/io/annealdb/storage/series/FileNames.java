@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.roaringbitmap.RoaringBitmap;
 
@@ -100,14 +101,14 @@ final class FileNames implements Names {
         byte[][] terms = new byte[names.size()][];
         Arrays.setAll(terms, i -> Terms.named(start, names.get(i)));
         Arrays.sort(terms, Arrays::compareUnsigned);
-        RoaringBitmap found = new RoaringBitmap();
+        SeriesUnion found = new SeriesUnion();
         TableCursor cursor = table.cursor();
         for (int i = 0; i < terms.length && cursor.seek(terms[i], terms[i].length); i++) {
             if (cursor.isAt(terms[i], terms[i].length)) {
-                Numbers.addTo(found, cursor.bytes(), cursor.valueFrom(), cursor.valueTo());
+                Numbers.addTo(found, cursor.bytes(), cursor.valueFrom(), cursor.valueTo(), null);
             }
         }
-        return found;
+        return found.finish();
     }
 
     @Override
@@ -117,7 +118,7 @@ final class FileNames implements Names {
             wholeByTerm.merge(
                     Terms.named(start, prefix.text()), prefix.whole(), Boolean::logicalAnd);
         }
-        RoaringBitmap found = new RoaringBitmap();
+        SeriesUnion found = new SeriesUnion();
         TableCursor cursor = table.cursor();
         wholeByTerm.forEach((term, whole) -> {
             for (boolean more = cursor.seek(term, term.length);
@@ -130,8 +131,7 @@ final class FileNames implements Names {
                 }
             }
         });
-        found.and(among);
-        return found;
+        return found.finish(among);
     }
 
     @Override
@@ -171,10 +171,29 @@ final class FileNames implements Names {
     @Override
     public boolean forEachWithSeries(
             RoaringBitmap among, BiPredicate<String, RoaringBitmap> visitor) {
+        return forEachName(cursor -> visitor.test(name(cursor), seriesAt(cursor, among)));
+    }
+
+    @Override
+    public void forEachPostings(RoaringBitmap among, BiPredicate<String, Postings> visitor) {
+        forEachName(cursor ->
+                visitor.test(
+                        name(cursor),
+                        each ->
+                                Numbers.forEach(
+                                        cursor.bytes(),
+                                        cursor.valueFrom(),
+                                        cursor.valueTo(),
+                                        among,
+                                        each)));
+    }
+
+    /** Returns false as soon as the visitor does. */
+    private boolean forEachName(Predicate<TableCursor> visitor) {
         TableCursor cursor = table.cursor();
         boolean more = cursor.seek(start, start.length);
         for (; more && startsWith(cursor, start); more = cursor.next()) {
-            if (isName(cursor) && !visitor.test(name(cursor), seriesAt(cursor, among))) {
+            if (isName(cursor) && !visitor.test(cursor)) {
                 return false;
             }
         }

@@ -3,6 +3,7 @@ package io.annealdb.storage.series;
 import io.annealdb.points.regex.TextPattern;
 import java.util.List;
 import java.util.function.BiPredicate;
+import org.roaringbitmap.IntConsumer;
 import org.roaringbitmap.RoaringBitmap;
 
 /** Texts, and which series have each: the measurements, or the values of a tag. */
@@ -21,9 +22,9 @@ public interface Names {
 
     /** The series that have any of some names; a bitmap of the caller's own. */
     default RoaringBitmap ofAny(List<String> names) {
-        RoaringBitmap found = new RoaringBitmap();
-        names.forEach(name -> Bitmaps.addTo(found, of(name)));
-        return found;
+        SeriesUnion found = new SeriesUnion();
+        names.forEach(name -> found.add(of(name)));
+        return found.finish();
     }
 
     /**
@@ -69,11 +70,26 @@ public interface Names {
     boolean forEachWithSeries(RoaringBitmap among, BiPredicate<String, RoaringBitmap> visitor);
 
     /**
+     * The same without a bitmap for each name; other series may come too.
+     *
+     * @param visitor returns false to end it
+     */
+    void forEachPostings(RoaringBitmap among, BiPredicate<String, Postings> visitor);
+
+    /**
      * Whether the names that are above one by their bytes are above it as texts too. The orders of
      * UTF-8 and UTF-16 differ from U+D800 on.
      */
     static boolean ordersAsBytes(String name) {
         return name.chars().allMatch(character -> character < Character.MIN_SURROGATE);
+    }
+
+    /** The series of the name that is being visited. */
+    interface Postings {
+        /**
+         * @param each may run under a lock that writers need
+         */
+        void forEach(IntConsumer each);
     }
 
     interface Visitor {

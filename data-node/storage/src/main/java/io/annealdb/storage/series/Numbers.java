@@ -5,6 +5,7 @@ import io.annealdb.points.codec.ByteWriter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import org.roaringbitmap.IntConsumer;
 import org.roaringbitmap.IntIterator;
 import org.roaringbitmap.RoaringBitmap;
 
@@ -55,24 +56,56 @@ final class Numbers {
     }
 
     static void addTo(RoaringBitmap found, byte[] bytes, int from, int to) {
-        ByteReader in = new ByteReader(bytes, from, to);
-        long count = in.readUnsigned();
-        if (count == 0) {
-            found.or(bitmap(bytes, in.position(), to));
-        }
-        int number = 0;
-        for (long i = 0; i < count; i++) {
-            number += (int) in.readUnsigned();
-            found.add(number);
+        addTo(found, bytes, from, to, null);
+    }
+
+    /**
+     * Adds those that are among some series, and perhaps others.
+     *
+     * @param among null for all
+     */
+    static void addTo(RoaringBitmap found, byte[] bytes, int from, int to, RoaringBitmap among) {
+        if (bytes[from] == 0) {
+            found.or(bitmap(bytes, from + 1, to, among));
+        } else {
+            forEachOfGaps(bytes, from, to, found::add);
         }
     }
 
-    /** Adds those that are among some series, and perhaps others. */
-    static void addTo(RoaringBitmap found, byte[] bytes, int from, int to, RoaringBitmap among) {
-        if (to - from < IN_PLACE_BYTES_MIN || bytes[from] != 0) {
-            addTo(found, bytes, from, to);
+    /**
+     * The same for one of many names.
+     *
+     * @param among null for all
+     */
+    static void addTo(SeriesUnion found, byte[] bytes, int from, int to, RoaringBitmap among) {
+        if (bytes[from] == 0) {
+            found.add(bitmap(bytes, from + 1, to, among));
         } else {
-            found.or(new StoredBitmap(bytes, from + 1, to, among).intersection());
+            forEachOfGaps(bytes, from, to, found);
+        }
+    }
+
+    /** Visits those that are among some series, and perhaps others. */
+    static void forEach(byte[] bytes, int from, int to, RoaringBitmap among, IntConsumer each) {
+        if (bytes[from] == 0) {
+            bitmap(bytes, from + 1, to, among).forEach(each);
+        } else {
+            forEachOfGaps(bytes, from, to, each);
+        }
+    }
+
+    private static RoaringBitmap bitmap(byte[] bytes, int from, int to, RoaringBitmap among) {
+        return among == null || to - from < IN_PLACE_BYTES_MIN
+                ? bitmap(bytes, from, to)
+                : new StoredBitmap(bytes, from, to, among).intersection();
+    }
+
+    private static void forEachOfGaps(byte[] bytes, int from, int to, IntConsumer each) {
+        ByteReader in = new ByteReader(bytes, from, to);
+        int number = 0;
+        for (long left = in.readUnsigned(); left > 0; left--) {
+            number += (int) in.readUnsigned();
+            each.accept(number);
         }
     }
 
@@ -81,10 +114,9 @@ final class Numbers {
         ByteReader in = new ByteReader(bytes, from, to);
         long count = in.readUnsigned();
         if (count == 0) {
-            RoaringBitmap some = wanted.all();
             return to - from < IN_PLACE_BYTES_MIN
-                    ? RoaringBitmap.intersects(some, bitmap(bytes, in.position(), to))
-                    : new StoredBitmap(bytes, in.position(), to, some).intersects();
+                    ? wanted.hasAny(bitmap(bytes, in.position(), to))
+                    : new StoredBitmap(bytes, in.position(), to, wanted.all()).intersects();
         }
         int number = 0;
         for (long i = 0; i < count; i++) {

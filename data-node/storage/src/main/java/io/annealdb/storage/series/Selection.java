@@ -147,7 +147,7 @@ public final class Selection {
 
     /** The measurements are looked up together, and so are the values of each tag. */
     private RoaringBitmap ofNames(SeriesPredicate.Any names) {
-        RoaringBitmap found = new RoaringBitmap();
+        SeriesUnion found = new SeriesUnion();
         List<String> measurements = new ArrayList<>();
         Map<String, List<String>> values = new HashMap<>();
         for (SeriesPredicate part : names.parts()) {
@@ -156,12 +156,12 @@ public final class Selection {
             } else if (part instanceof SeriesPredicate.TagIs is && !is.value().isEmpty()) {
                 values.computeIfAbsent(is.tag(), first -> new ArrayList<>()).add(is.value());
             } else {
-                Bitmaps.addTo(found, of(part, series.numbers()));
+                found.add(of(part, series.numbers()));
             }
         }
-        found.or(series.measurements().ofAny(measurements));
-        values.forEach((tag, some) -> found.or(series.values(tag).ofAny(some)));
-        return found;
+        found.add(series.measurements().ofAny(measurements));
+        values.forEach((tag, some) -> found.add(series.values(tag).ofAny(some)));
+        return found.finish();
     }
 
     /**
@@ -169,7 +169,7 @@ public final class Selection {
      * deletes.
      */
     private RoaringBitmap ofAny(SeriesPredicate.Any any, RoaringBitmap among) {
-        RoaringBitmap found = new RoaringBitmap();
+        SeriesUnion found = new SeriesUnion();
         SeriesPredicate first = null;
         RoaringBitmap ofFirst = null;
         for (SeriesPredicate part : any.parts()) {
@@ -180,13 +180,13 @@ public final class Selection {
                 }
                 if (!ofFirst.isEmpty()) {
                     List<SeriesPredicate> others = all.parts().subList(1, all.parts().size());
-                    found.or(ofAll(others, ofFirst));
+                    found.add(ofAll(others, ofFirst));
                 }
             } else {
-                Bitmaps.addTo(found, of(part, among));
+                found.add(of(part, among));
             }
         }
-        return found;
+        return found.finish();
     }
 
     private RoaringBitmap ofAll(List<SeriesPredicate> parts, RoaringBitmap among) {

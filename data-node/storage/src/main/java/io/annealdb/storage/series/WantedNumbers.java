@@ -1,16 +1,25 @@
 package io.annealdb.storage.series;
 
+import java.util.function.IntPredicate;
+import org.roaringbitmap.IntIterator;
 import org.roaringbitmap.RoaringBitmap;
 
 /**
  * Tests numbers of series, however many come: in their bitmap at first, and in a {@link
  * NumberFilter} once so many were others that it pays. For one thread.
  */
-final class WantedNumbers {
+public final class WantedNumbers {
     /** Until so many were others, the series are not even counted. */
     private static final int OTHERS_MIN = 256;
 
+    /** Looking a number up costs about as much as passing over so many. */
+    private static final int PROBE_COST = 16;
+
+    /** More may be dense, and are then intersected word by word. */
+    private static final int PROBED_MAX = 4_096;
+
     private final RoaringBitmap all;
+    private long size = -1; // until it is needed
     private long others;
     private long othersMax = OTHERS_MIN;
     private NumberFilter filter;
@@ -18,7 +27,7 @@ final class WantedNumbers {
     /**
      * @param all not to be changed
      */
-    WantedNumbers(RoaringBitmap all) {
+    public WantedNumbers(RoaringBitmap all) {
         this.all = all;
     }
 
@@ -26,7 +35,33 @@ final class WantedNumbers {
         return all;
     }
 
-    boolean has(int number) {
+    /**
+     * Whether one of some series is wanted. To intersect two sparse bitmaps passes over both, so
+     * the smaller one is looked up in the other where their sizes differ much.
+     */
+    public boolean hasAny(RoaringBitmap some) {
+        if (size < 0) {
+            size = all.getLongCardinality();
+        }
+        long count = some.getLongCardinality();
+        if (count <= PROBED_MAX && count * PROBE_COST < size) {
+            return anyMatch(some, this::has);
+        }
+        return size <= PROBED_MAX && size * PROBE_COST < count
+                ? anyMatch(all, some::contains)
+                : RoaringBitmap.intersects(all, some);
+    }
+
+    private static boolean anyMatch(RoaringBitmap numbers, IntPredicate test) {
+        for (IntIterator each = numbers.getIntIterator(); each.hasNext(); ) {
+            if (test.test(each.next())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    public boolean has(int number) {
         if (filter != null) {
             return filter.has(number);
         }

@@ -48,6 +48,7 @@ final class NameParts {
     private TagNames.Builder of(TagNames tag) {
         if (names == null) {
             names = part.addTagsBuilder().setMeasurement(tag.getMeasurement()).setKey(tag.getKey());
+            bytes += tag.getMeasurement().length() + tag.getKey().length();
         }
         return names;
     }

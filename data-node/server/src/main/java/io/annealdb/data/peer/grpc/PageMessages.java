@@ -15,8 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
-import java.util.stream.Stream;
 
 /** The questions for a page of tag values or of series, and their answers, as messages. */
 final class PageMessages {
@@ -46,7 +44,7 @@ final class PageMessages {
                 Set.copyOf(request.getTagValues().getKeysList()),
                 wanted(
                         request,
-                        request.hasAfterValue() ? values(request.getAfterValue()).get(0) : null),
+                        request.hasAfterValue() ? firstValue(request.getAfterValue()) : null),
                 valuesMax > 0 ? valuesMax : Long.MAX_VALUE);
     }
 
@@ -63,16 +61,21 @@ final class PageMessages {
     }
 
     static Page<TagValue> decodeValues(NameQuestion.TagValues question, List<NamesReply> parts) {
-        return page(
-                question.wanted(),
-                parts,
-                part -> part.getTagsList().stream().flatMap(tag -> values(tag).stream()));
+        List<TagValue> sent = new ArrayList<>();
+        String key = "";
+        for (NamesReply part : parts) {
+            for (TagNames tag : part.getTagsList()) {
+                key = key.equals(tag.getKey()) ? key : tag.getKey(); // one object for all
+                for (String value : tag.getNamesList()) {
+                    sent.add(new TagValue(tag.getMeasurement(), key, value));
+                }
+            }
+        }
+        return page(question.wanted(), sent, parts);
     }
 
-    private static List<TagValue> values(TagNames tag) {
-        return tag.getNamesList().stream()
-                .map(value -> new TagValue(tag.getMeasurement(), tag.getKey(), value))
-                .toList();
+    private static TagValue firstValue(TagNames tag) {
+        return new TagValue(tag.getMeasurement(), tag.getKey(), tag.getNames(0));
     }
 
     static void encode(NameQuestion.Series question, NamesRequest.Builder out) {
@@ -110,10 +113,9 @@ final class PageMessages {
     }
 
     static Page<SeriesKey> decodeSeries(NameQuestion.Series question, List<NamesReply> parts) {
-        return page(
-                question.wanted(),
-                parts,
-                part -> part.getSeriesList().stream().map(PageMessages::key));
+        List<SeriesKey> sent = new ArrayList<>();
+        parts.forEach(part -> part.getSeriesList().forEach(key -> sent.add(key(key))));
+        return page(question.wanted(), sent, parts);
     }
 
     private static SeriesKey key(ByteString key) {
@@ -130,13 +132,8 @@ final class PageMessages {
 
     /** A peer of an earlier release sends all names, from the first: many are kept of them. */
     private static <T extends Page.Name<T>> Page<T> page(
-            Page.Wanted<T> wanted, List<NamesReply> parts, Function<NamesReply, Stream<T>> names) {
-        List<T> sent = new ArrayList<>();
-        boolean more = false;
-        for (NamesReply part : parts) {
-            names.apply(part).forEach(sent::add);
-            more |= part.getMore();
-        }
+            Page.Wanted<T> wanted, List<T> sent, List<NamesReply> parts) {
+        boolean more = parts.stream().anyMatch(NamesReply::getMore);
         Page.Builder<T> page = new Page.Builder<>(wanted.large());
         page.add(new Page<>(sent, more));
         return page.build();

@@ -30,6 +30,16 @@ class NamePartsTest {
         assertThat(parts).flatMap(NamesReply::getSeriesList).containsExactlyElementsOf(keys);
     }
 
+    @Test
+    void longNamesOfMeasurementsCountInAPart() {
+        NamesReply.Builder all = NamesReply.newBuilder();
+        for (int i = 0; i < 1_000; i++) {
+            all.addTagsBuilder().setMeasurement("m".repeat(200) + i).setKey("job").addNames("a");
+        }
+        assertThat(NameParts.of(all.build(), 1_000))
+                .allMatch(part -> part.getSerializedSize() < 2_000);
+    }
+
     /** Adding a name to a part must not copy those before it. */
     @Test
     void shortValuesCostNoMoreThanTheirNumber() {

@@ -1,0 +1,218 @@
+package io.annealdb.storage.index;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.annealdb.points.Page;
+import io.annealdb.points.SeriesKey;
+import io.annealdb.points.TagValue;
+import io.annealdb.storage.disk.SimulatedDirectory;
+import io.annealdb.storage.series.SeriesFile;
+import io.annealdb.storage.series.SeriesFileWriter;
+import io.annealdb.storage.series.SeriesSet;
+import java.io.IOException;
+import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.roaringbitmap.RoaringBitmap;
+
+/** The tags and values of many measurements, in a head and in files of far-flung numbers. */
+class MeasurementJoinTest {
+    private static final int METRICS = 300;
+    private static final int PODS = 40;
+    private static final int IN_MEMORY = 0;
+
+    /** Spreads the series of a file over three ranges of a join. */
+    private static final int WIDE = 500;
+
+    private static final Set<String> TAGS = Set.of("job", "zone", "l3", "none");
+
+    private final Map<Integer, SeriesKey> keys = new TreeMap<>();
+    private int keyReads;
+
+    /** Names whose bytes are in another order than their texts are among them. */
+    private static SeriesKey key(int metric, int pod) {
+        Map<String, String> tags = new HashMap<>();
+        if (metric != 7) {
+            tags.put("job", "j" + metric % 9);
+            tags.put(
+                    "zone",
+                    List.of("a", "\uFF21", "\uD83D\uDE00", "b c").get(pod % (1 + metric % 4)));
+            tags.put("l" + metric % 40, "v" + pod % 3);
+        }
+        if (metric != 7 || pod > 0) {
+            tags.put("pod", "p" + pod);
+        }
+        String first = List.of("m", "m", "\uFF21", "\uD83D\uDE00").get(metric % 4);
+        return SeriesKey.of(first + metric, tags);
+    }
+
+    /**
+     * @param gap between the numbers in a file; or {@link #IN_MEMORY}
+     */
+    private SeriesSet set(int gap) throws IOException {
+        SeriesHead head = new SeriesHead(5);
+        Postings postings = new Postings();
+        Map<SeriesKey, Integer> sorted = new TreeMap<>();
+        for (int at = 0; at < PODS * METRICS; at++) {
+            SeriesKey key = key(at % METRICS, at / METRICS);
+            int number = head.add(key) + at * Math.max(0, gap - 1);
+            keys.put(number, key);
+            sorted.put(key, number);
+            postings.add(key, number);
+        }
+        if (gap == IN_MEMORY) {
+            return counting(new HeadView(head, new Object()));
+        }
+        SimulatedDirectory disk = new SimulatedDirectory(new Random(1));
+        try (SeriesFileWriter out = new SeriesFileWriter(disk, "1.series", keys.size())) {
+            for (var each : sorted.entrySet()) {
+                out.series(each.getKey().bytes(), each.getKey().bytes().length, each.getValue());
+            }
+            postings.writeTo(out);
+            out.end();
+        }
+        return counting(SeriesFile.open(disk, "1.series", () -> {}));
+    }
+
+    /** Counts the calls that read keys. */
+    private SeriesSet counting(SeriesSet set) {
+        return (SeriesSet)
+                Proxy.newProxyInstance(
+                        getClass().getClassLoader(),
+                        new Class<?>[] {SeriesSet.class},
+                        (_, method, arguments) -> {
+                            keyReads += method.getName().matches("key|forEach.*") ? 1 : 0;
+                            return method.invoke(set, arguments);
+                        });
+    }
+
+    private RoaringBitmap random(int percent) {
+        Random random = new Random(percent);
+        RoaringBitmap some = new RoaringBitmap();
+        keys.keySet().stream().filter(_ -> random.nextInt(100) < percent).forEach(some::add);
+        some.add(Integer.MAX_VALUE); // of another set
+        return some;
+    }
+
+    private void forEachKey(RoaringBitmap some, Consumer<SeriesKey> each) {
+        some.stream().filter(keys::containsKey).mapToObj(keys::get).forEach(each);
+    }
+
+    private List<TagValue> valuesOf(RoaringBitmap some, Set<String> tags) {
+        SortedSet<TagValue> values = new TreeSet<>();
+        forEachKey(some, key -> TagValue.forEachOf(key, tags, values::add));
+        return List.copyOf(values);
+    }
+
+    private static List<TagValue> paged(
+            SeriesSet set, RoaringBitmap some, Set<String> tags, long bytes, long valuesMax) {
+        List<TagValue> values = new ArrayList<>();
+        Page<TagValue> page;
+        do {
+            TagValue after = values.isEmpty() ? null : values.getLast();
+            FirstValues first = new FirstValues(new Page.Wanted<>(after, bytes), valuesMax);
+            new SubsetValues(set, some, tags, first).addAll(Optional.empty());
+            page = first.build();
+            values.addAll(page.names());
+        } while (page.more());
+        return values;
+    }
+
+    private static List<TagValue> firstOfEach(List<TagValue> values, long count) {
+        Map<String, Integer> seen = new HashMap<>();
+        return values.stream()
+                .filter(value -> seen.merge(value.measurement(), 1, Integer::sum) <= count)
+                .toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 100", "0, 40", "1, 100", "1, 40", "500, 100", "500, 40"})
+    void tagKeysAreFoundWithoutAKey(int gap, int percent) throws IOException {
+        SeriesSet set = set(gap);
+        RoaringBitmap some = random(percent);
+        Map<String, Set<String>> expected = new HashMap<>();
+        forEachKey(
+                some,
+                key ->
+                        expected.computeIfAbsent(key.measurement(), _ -> new TreeSet<>())
+                                .addAll(key.tags().keySet()));
+
+        Map<String, Set<String>> found = new HashMap<>();
+        new SubsetNames(set, some)
+                .addTagKeys(name -> found.computeIfAbsent(name, _ -> new TreeSet<>()));
+
+        assertThat(found).isEqualTo(expected);
+        assertThat(keyReads).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 100", "0, 40", "1, 100", "1, 40", "500, 100", "500, 40"})
+    void theValuesOfMostMeasurementsAreFoundWithoutTheirKeys(int gap, int percent)
+            throws IOException {
+        SeriesSet set = set(gap);
+        RoaringBitmap some = random(percent);
+
+        assertThat(paged(set, some, TAGS, 1 << 20, Long.MAX_VALUE)).isEqualTo(valuesOf(some, TAGS));
+        assertThat(keyReads).isLessThan(METRICS / 10);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "0, 9000, 9999",
+        "1, 9000, 9999",
+        "500, 9000, 9999",
+        "0, 9000, 2",
+        "500, 9000, 3",
+        "500, 90000, 1"
+    })
+    void pagesAndLimitsLoseNoValue(int gap, long bytes, long valuesMax) throws IOException {
+        SeriesSet set = set(gap);
+        RoaringBitmap some = random(70);
+
+        for (Set<String> tags : List.of(TAGS, Set.of("pod", "zone"))) {
+            assertThat(firstOfEach(paged(set, some, tags, bytes, valuesMax), valuesMax))
+                    .isEqualTo(firstOfEach(valuesOf(some, tags), valuesMax));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {100, 20_000})
+    void aJoinGivesUpTheMeasurementsThatOutgrowItsPage(long bytes) throws IOException {
+        SeriesSet set = set(WIDE);
+        List<String> names =
+                keys.values().stream().map(SeriesKey::measurement).distinct().sorted().toList();
+        FirstValues page = new FirstValues(new Page.Wanted<>(null, bytes), Long.MAX_VALUE);
+
+        int joined = new JoinedValues(names, page).addAll(set, set.numbers(), new String[] {"pod"});
+
+        long bytesOfOne = PODS * new TagValue("", "", "p10").heapBytes();
+        assertThat(joined).isEqualTo(2 * bytes / bytesOfOne);
+        assertThat(valuesOf(set.numbers(), Set.of("pod")).subList(0, joined * PODS))
+                .containsAll(page.build().names());
+    }
+
+    @Test
+    void measurementsBeyondThoseOfAJoinHaveTheirValuesToo() {
+        SeriesHead head = new SeriesHead(0);
+        for (int metric = 0; metric < MeasurementJoin.MEASUREMENTS_MAX + 5_000; metric++) {
+            SeriesKey key = SeriesKey.ofCanonical("m" + metric + ",job=j" + metric % 3);
+            keys.put(head.add(key), key);
+        }
+
+        assertThat(paged(head, head.numbers(), TAGS, 1 << 24, Long.MAX_VALUE))
+                .isEqualTo(valuesOf(head.numbers(), TAGS));
+    }
+}

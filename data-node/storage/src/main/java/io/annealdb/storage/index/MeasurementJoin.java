@@ -22,7 +22,7 @@ final class MeasurementJoin {
     private static final int NAME_COST = 6;
 
     /** Passing over a name costs about as much as joining so many series. */
-    private static final int SERIES_PER_NAME = 4;
+    static final int SERIES_PER_NAME = 4;
 
     /** So many tags has a series, of any number that are joined. */
     private static final int USUAL_TAGS = 8;
@@ -99,16 +99,16 @@ final class MeasurementJoin {
     }
 
     /**
-     * In the unit of {@link SubsetNames#KEY_COST}. Postings are read whole, however few of the
-     * set's series are joined.
+     * In the unit of {@link SubsetNames#KEY_COST}.
      *
      * @param names how many tags or values are joined
-     * @param tags how many tags these are of
+     * @param series how many their postings are of
+     * @param tags how many tags they are of
      */
-    static long cost(SeriesSet set, long names, int tags) {
-        long series = set.numbers().getLongCardinality();
-        return (1 + series / RANGE_SERIES) * (set.measurements().size() + names) * NAME_COST
-                + series * (1 + Math.min(tags, USUAL_TAGS)) / SERIES_PER_NAME;
+    static long cost(SeriesSet set, long names, long series, int tags) {
+        long all = set.numbers().getLongCardinality();
+        return (1 + all / RANGE_SERIES) * (set.measurements().size() + names) * NAME_COST
+                + (all + series * Math.min(tags, USUAL_TAGS)) / SERIES_PER_NAME;
     }
 
     private void include(int offset) {

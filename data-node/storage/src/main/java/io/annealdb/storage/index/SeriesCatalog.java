@@ -272,21 +272,13 @@ public final class SeriesCatalog {
     /** By measurement in a range: the tags that some series have. */
     public SortedMap<String, SortedSet<String>> tagKeys(
             RoaringBitmap some, MeasurementRange range) {
-        Map<String, SortedSet<String>> found = new LinkedHashMap<>(); // mostly in order
-        RoaringBitmap wanted = some;
-        if (!range.isAll()) {
-            SortedSet<String> names = measurements(some, range);
-            // Also one whose series go meanwhile: a shorter answer would say that none follows.
-            names.forEach(name -> found.put(name, new TreeSet<>()));
-            if (range.after() != null || names.size() == range.max()) {
-                wanted = seriesOf(List.copyOf(names), some);
-            }
-        }
-        forEachSubset(
-                wanted,
-                subset ->
-                        subset.addTagKeys(
-                                name -> found.computeIfAbsent(name, first -> new TreeSet<>())));
+        SortedSet<String> names = measurements(some, range);
+        Map<String, SortedSet<String>> found = new LinkedHashMap<>();
+        // Also one whose series go meanwhile: a shorter answer would say that none follows.
+        names.forEach(name -> found.put(name, new TreeSet<>()));
+        boolean all = range.after() == null && names.size() < range.max();
+        RoaringBitmap wanted = all ? some : seriesOf(List.copyOf(names), some);
+        forEachSetOf(wanted, set -> new SubsetTags(set, wanted).addTo(found));
         return ImmutableSortedMap.copyOf(found);
     }
 
@@ -335,22 +327,20 @@ public final class SeriesCatalog {
             Page.Wanted<TagValue> wanted,
             long valuesMax) {
         FirstValues page = new FirstValues(wanted, valuesMax);
-        forEachSet(
-                true,
-                set -> {
-                    if (RoaringBitmap.intersects(some, set.numbers())) {
-                        new SubsetValues(set, some, keys, page).addAll(measurement);
-                    }
-                });
+        forEachSetOf(some, set -> new SubsetValues(set, some, keys, page).addAll(measurement));
         return page.build();
     }
 
     private void forEachSubset(RoaringBitmap some, Consumer<SubsetNames> question) {
+        forEachSetOf(some, set -> question.accept(new SubsetNames(set, some)));
+    }
+
+    private void forEachSetOf(RoaringBitmap some, Consumer<SeriesSet> question) {
         forEachSet(
                 true,
                 set -> {
                     if (RoaringBitmap.intersects(some, set.numbers())) {
-                        question.accept(new SubsetNames(set, some));
+                        question.accept(set);
                     }
                 });
     }

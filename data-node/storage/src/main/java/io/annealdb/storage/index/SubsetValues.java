@@ -5,6 +5,7 @@ import io.annealdb.points.TagFinder;
 import io.annealdb.points.TagValue;
 import io.annealdb.storage.series.Names;
 import io.annealdb.storage.series.SeriesSet;
+import io.annealdb.storage.series.SeriesUnion;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -35,6 +36,9 @@ final class SubsetValues {
      * Where a page may end soon, values are tried first: for one part in so many of the keys' cost.
      */
     private static final int ATTEMPT_SHARE = 4;
+
+    /** Measurements are added one by one for one part in so many of a join's cost. */
+    private static final int JOIN_ATTEMPT_SHARE = 8;
 
     /** Keys are read whole for each page, whereas values end with it. */
     private static final int WALKED_KEYS_MAX = 1 << 16;
@@ -80,11 +84,22 @@ final class SubsetValues {
             add(only.get(), valuesCost);
             return;
         }
-        List<String> others = addUntilJoinPays(valuesCost);
+        RoaringBitmap tagged = withAnyTag();
+        List<String> others = addUntilJoinPays(tagged, valuesCost);
         others.removeIf(this::isLeftOut);
         others.sort(null);
-        int joined = others.isEmpty() ? 0 : new JoinedValues(others, page).addAll(set, some, tags);
+        int joined =
+                others.isEmpty() ? 0 : new JoinedValues(others, page).addAll(set, tagged, tags);
         others.subList(joined, others.size()).forEach(name -> add(name, valuesCost));
+    }
+
+    /** Most measurements may have none of the tags. */
+    private RoaringBitmap withAnyTag() {
+        SeriesUnion tagged = new SeriesUnion();
+        for (String tag : tags) {
+            tagged.add(set.values(tag).ofAll(), some);
+        }
+        return tagged.finish(some);
     }
 
     /**
@@ -93,14 +108,16 @@ final class SubsetValues {
      *
      * @return the measurements that are still to be added
      */
-    private List<String> addUntilJoinPays(long valuesCost) {
-        long size = RoaringBitmap.andCardinality(some, set.numbers());
+    private List<String> addUntilJoinPays(RoaringBitmap tagged, long valuesCost) {
+        long size = tagged.getLongCardinality();
         long measurements = Math.min(size, set.measurements().size());
         long separateCost =
                 measurements * MEASUREMENT_COST
                         + Math.min(size * keyCost, measurements * valuesCost);
-        long joinCost = MeasurementJoin.cost(set, valuesCost, tags.length);
-        long budget = joinCost < separateCost ? joinCost / ATTEMPT_SHARE : Long.MAX_VALUE;
+        long joinCost =
+                MeasurementJoin.cost(
+                        set, valuesCost, set.numbers().getLongCardinality(), tags.length);
+        long budget = joinCost < separateCost ? joinCost / JOIN_ATTEMPT_SHARE : Long.MAX_VALUE;
         List<String> others = new ArrayList<>();
         Names.Visitor visitor =
                 name -> {
@@ -117,7 +134,7 @@ final class SubsetValues {
                     }
                     return true;
                 };
-        new SubsetNames(set, some).forEachMeasurement(null, visitor);
+        new SubsetNames(set, tagged).forEachMeasurement(null, visitor);
         return others;
     }
 

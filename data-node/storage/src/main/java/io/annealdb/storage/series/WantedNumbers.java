@@ -12,14 +12,15 @@ public final class WantedNumbers {
     /** Until so many were others, the series are not even counted. */
     private static final int OTHERS_MIN = 256;
 
-    /** Looking a number up costs about as much as passing over so many. */
-    private static final int PROBE_COST = 16;
+    /** Looking a number up costs about as much as passing over so many bytes of a bitmap. */
+    private static final int PROBE_BYTES = 32;
 
     /** More may be dense, and are then intersected word by word. */
     private static final int PROBED_MAX = 4_096;
 
     private final RoaringBitmap all;
-    private long size = -1; // until it is needed
+    private long size;
+    private long bytes; // 0 until both are needed
     private long others;
     private long othersMax = OTHERS_MIN;
     private NumberFilter filter;
@@ -40,14 +41,14 @@ public final class WantedNumbers {
      * the smaller one is looked up in the other where their sizes differ much.
      */
     public boolean hasAny(RoaringBitmap some) {
-        if (size < 0) {
+        if (bytes == 0) {
             size = all.getLongCardinality();
+            bytes = all.getLongSizeInBytes();
         }
-        long count = some.getLongCardinality();
-        if (count <= PROBED_MAX && count * PROBE_COST < size) {
+        if (!some.cardinalityExceeds(Math.min(PROBED_MAX, bytes / PROBE_BYTES))) {
             return anyMatch(some, this::has);
         }
-        return size <= PROBED_MAX && size * PROBE_COST < count
+        return size <= PROBED_MAX && size * PROBE_BYTES < some.getLongSizeInBytes()
                 ? anyMatch(all, some::contains)
                 : RoaringBitmap.intersects(all, some);
     }

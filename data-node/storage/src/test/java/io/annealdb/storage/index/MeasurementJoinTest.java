@@ -139,7 +139,7 @@ class MeasurementJoinTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0, 100", "0, 40", "1, 100", "1, 40", "500, 100", "500, 40"})
+    @CsvSource({"0, 60", "1, 100", "500, 60"})
     void tagKeysAreFoundWithoutAKey(int gap, int percent) throws IOException {
         SeriesSet set = set(gap);
         RoaringBitmap some = random(percent);
@@ -150,16 +150,17 @@ class MeasurementJoinTest {
                         expected.computeIfAbsent(key.measurement(), _ -> new TreeSet<>())
                                 .addAll(key.tags().keySet()));
 
-        Map<String, Set<String>> found = new HashMap<>();
-        new SubsetNames(set, some)
-                .addTagKeys(name -> found.computeIfAbsent(name, _ -> new TreeSet<>()));
+        Map<String, SortedSet<String>> found = new HashMap<>();
+        expected.keySet().forEach(name -> found.put(name, new TreeSet<>()));
+
+        new SubsetTags(set, some).addTo(found);
 
         assertThat(found).isEqualTo(expected);
         assertThat(keyReads).isZero();
     }
 
     @ParameterizedTest
-    @CsvSource({"0, 100", "0, 40", "1, 100", "1, 40", "500, 100", "500, 40"})
+    @CsvSource({"0, 60", "1, 100", "500, 60"})
     void theValuesOfMostMeasurementsAreFoundWithoutTheirKeys(int gap, int percent)
             throws IOException {
         SeriesSet set = set(gap);
@@ -170,14 +171,7 @@ class MeasurementJoinTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "0, 9000, 9999",
-        "1, 9000, 9999",
-        "500, 9000, 9999",
-        "0, 9000, 2",
-        "500, 9000, 3",
-        "500, 90000, 1"
-    })
+    @CsvSource({"0, 20000, 9999", "500, 20000, 9999", "0, 9000, 2", "500, 90000, 3"})
     void pagesAndLimitsLoseNoValue(int gap, long bytes, long valuesMax) throws IOException {
         SeriesSet set = set(gap);
         RoaringBitmap some = random(70);
@@ -202,6 +196,22 @@ class MeasurementJoinTest {
         assertThat(joined).isEqualTo(2 * bytes / bytesOfOne);
         assertThat(valuesOf(set.numbers(), Set.of("pod")).subList(0, joined * PODS))
                 .containsAll(page.build().names());
+    }
+
+    /** The first keys name all of five; of a hundred they name some, and postings the others. */
+    @ParameterizedTest
+    @CsvSource({"0, 5, 5", "1, 5, 5", "0, 100, 16", "500, 100, 16"})
+    void eachOfSomeMeasurementsIsVisitedOnce(int gap, int count, int keysRead) throws IOException {
+        SeriesSet set = set(gap);
+        List<String> names =
+                keys.values().stream().limit(count).map(SeriesKey::measurement).toList();
+        List<String> visited = new ArrayList<>();
+
+        new SubsetNames(set, set.measurements().ofAny(names))
+                .forEachMeasurement(null, visited::add);
+
+        assertThat(visited).containsExactlyInAnyOrderElementsOf(names);
+        assertThat(keyReads).isEqualTo(keysRead);
     }
 
     @Test

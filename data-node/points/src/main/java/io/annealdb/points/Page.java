@@ -184,6 +184,14 @@ public record Page<T extends Page.Name<T>>(List<T> names, boolean more) {
             sortedBytes = bytes;
         }
 
+        /** The part of the page that is taken, up to 1; may sort what was added. */
+        public double fill() {
+            if (last == null) {
+                shorten();
+            }
+            return last == null ? Math.min(1, (double) bytes / wanted.bytesMax()) : 1;
+        }
+
         public Page<T> build() {
             shorten();
             return new Page<>(names, last != null);

@@ -49,7 +49,17 @@ final class FirstValues {
 
     /** How many values of a measurement are wanted, about. */
     long room() {
-        return Math.min(valuesMax, 1 + wanted.bytesMax() / VALUE_BYTES_MIN);
+        return Math.min(valuesMax, capacity());
+    }
+
+    /** How many values the page has room for, at most. */
+    long capacity() {
+        return 1 + wanted.bytesMax() / VALUE_BYTES_MIN;
+    }
+
+    /** As {@link Page.Builder#fill}; between two measurements. */
+    double fill() {
+        return page.fill();
     }
 
     void add(TagValue value) {

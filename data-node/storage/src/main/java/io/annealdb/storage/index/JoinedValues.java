@@ -78,8 +78,7 @@ final class JoinedValues {
         if (ofOne.size() / 2 > page.valuesMax()) {
             keepFirst(ofOne);
         }
-        // The page is full with half of them.
-        while (bytes / 2 > page.bytesMax()) {
+        while (bytes > page.bytesMax()) {
             bytes -= bytesOf(values.removeLast());
         }
     }

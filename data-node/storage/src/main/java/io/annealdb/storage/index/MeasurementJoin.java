@@ -18,8 +18,11 @@ final class MeasurementJoin {
     /** An ordinal has 16 bits, and the names are on the heap. */
     static final int MEASUREMENTS_MAX = 1 << 15;
 
-    /** Reading the postings of a name costs about as much as passing over so many names. */
-    private static final int NAME_COST = 6;
+    /** The postings of a measurement cost about as much as passing over so many names. */
+    private static final int MEASUREMENT_COST = 6;
+
+    /** And so does a tag or a value, with what is made of it. */
+    private static final int NAME_COST = 16;
 
     /** Passing over a name costs about as much as joining so many series. */
     static final int SERIES_PER_NAME = 4;
@@ -107,7 +110,8 @@ final class MeasurementJoin {
      */
     static long cost(SeriesSet set, long names, long series, int tags) {
         long all = set.numbers().getLongCardinality();
-        return (1 + all / RANGE_SERIES) * (set.measurements().size() + names) * NAME_COST
+        return (1 + all / RANGE_SERIES)
+                        * ((long) set.measurements().size() * MEASUREMENT_COST + names * NAME_COST)
                 + (all + series * Math.min(tags, USUAL_TAGS)) / SERIES_PER_NAME;
     }
 

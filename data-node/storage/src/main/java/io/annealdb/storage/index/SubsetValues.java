@@ -37,9 +37,6 @@ final class SubsetValues {
      */
     private static final int ATTEMPT_SHARE = 4;
 
-    /** Measurements are added one by one for one part in so many of a join's cost. */
-    private static final int JOIN_ATTEMPT_SHARE = 8;
-
     /** Keys are read whole for each page, whereas values end with it. */
     private static final int WALKED_KEYS_MAX = 1 << 16;
 
@@ -56,9 +53,6 @@ final class SubsetValues {
     private final String[] tags;
 
     private final int keyCost;
-
-    /** Of the measurements that were added one by one. */
-    private long cost;
 
     SubsetValues(SeriesSet set, RoaringBitmap some, Set<String> wanted, FirstValues page) {
         this.set = set;
@@ -85,11 +79,14 @@ final class SubsetValues {
             return;
         }
         RoaringBitmap tagged = withAnyTag();
-        List<String> others = addUntilJoinPays(tagged, valuesCost);
+        JoinChoice choice = choice(tagged.getLongCardinality(), valuesCost);
+        List<String> others = addFirst(tagged, choice, valuesCost);
         others.removeIf(this::isLeftOut);
         others.sort(null);
         int joined =
-                others.isEmpty() ? 0 : new JoinedValues(others, page).addAll(set, tagged, tags);
+                choice.joins(others.size())
+                        ? new JoinedValues(others, page).addAll(set, tagged, tags)
+                        : 0;
         others.subList(joined, others.size()).forEach(name -> add(name, valuesCost));
     }
 
@@ -102,35 +99,35 @@ final class SubsetValues {
         return tagged.finish(some);
     }
 
-    /**
-     * The first measurements may fill the page, as with a tag that has a value for each series,
-     * whereas a join passes over all.
-     *
-     * @return the measurements that are still to be added
-     */
-    private List<String> addUntilJoinPays(RoaringBitmap tagged, long valuesCost) {
-        long size = tagged.getLongCardinality();
-        long measurements = Math.min(size, set.measurements().size());
-        long separateCost =
+    private JoinChoice choice(long series, long valuesCost) {
+        long measurements = Math.min(series, set.measurements().size());
+        return new JoinChoice(
+                page,
                 measurements * MEASUREMENT_COST
-                        + Math.min(size * keyCost, measurements * valuesCost);
-        long joinCost =
+                        + Math.min(series * keyCost, measurements * valuesCost),
                 MeasurementJoin.cost(
-                        set, valuesCost, set.numbers().getLongCardinality(), tags.length);
-        long budget = joinCost < separateCost ? joinCost / JOIN_ATTEMPT_SHARE : Long.MAX_VALUE;
+                        set, valuesCost, set.numbers().getLongCardinality(), tags.length));
+    }
+
+    /**
+     * Adds measurements one by one, as long as that is the choice.
+     *
+     * @return the others
+     */
+    private List<String> addFirst(RoaringBitmap tagged, JoinChoice choice, long valuesCost) {
         List<String> others = new ArrayList<>();
         Names.Visitor visitor =
                 name -> {
                     if (isLeftOut(name)) {
                         return false;
                     }
-                    boolean begun = after != null && name.compareTo(after.measurement()) <= 0;
-                    if (begun
-                            || cost < budget
-                            || others.size() == MeasurementJoin.MEASUREMENTS_MAX) {
-                        add(name, valuesCost);
-                    } else {
+                    int order = after == null ? 1 : name.compareTo(after.measurement());
+                    if (order > 0
+                            && !choice.addsNextByItself()
+                            && others.size() < MeasurementJoin.MEASUREMENTS_MAX) {
                         others.add(name);
+                    } else if (order >= 0) {
+                        choice.count(add(name, valuesCost));
                     }
                     return true;
                 };
@@ -142,17 +139,19 @@ final class SubsetValues {
         return page.isLeftOut(new TagValue(measurement, "", ""));
     }
 
-    private void add(String measurement, long valuesCost) {
+    /**
+     * @return what it has cost, about
+     */
+    private long add(String measurement, long valuesCost) {
         if (isLeftOut(measurement)
                 || after != null && measurement.compareTo(after.measurement()) < 0) {
-            return;
+            return 0;
         }
         RoaringBitmap members = set.measurements().of(measurement);
         long all = members.getLongCardinality();
         members.and(some);
         long count = members.getLongCardinality();
         long keysCost = count * keyCost;
-        cost += MEASUREMENT_COST + Math.min(keysCost, valuesCost);
         // If each series has a value of its own, and these are spread evenly among the others.
         long pageCost = count <= page.room() ? valuesCost : valuesCost * page.room() / count;
         if (keysCost < valuesCost || all <= WALKED_KEYS_MAX && all * NEXT_KEY_COST < valuesCost) {
@@ -166,6 +165,7 @@ final class SubsetValues {
             addOfValues(measurement, members, Long.MAX_VALUE);
         }
         page.endMeasurement();
+        return MEASUREMENT_COST + Math.min(keysCost, valuesCost);
     }
 
     /** Adds the values of each key that it is given. */

@@ -193,7 +193,7 @@ class MeasurementJoinTest {
         int joined = new JoinedValues(names, page).addAll(set, set.numbers(), new String[] {"pod"});
 
         long bytesOfOne = PODS * new TagValue("", "", "p10").heapBytes();
-        assertThat(joined).isEqualTo(2 * bytes / bytesOfOne);
+        assertThat(joined).isEqualTo(bytes / bytesOfOne);
         assertThat(valuesOf(set.numbers(), Set.of("pod")).subList(0, joined * PODS))
                 .containsAll(page.build().names());
     }
@@ -212,6 +212,20 @@ class MeasurementJoinTest {
 
         assertThat(visited).containsExactlyInAnyOrderElementsOf(names);
         assertThat(keyReads).isEqualTo(keysRead);
+    }
+
+    @Test
+    void aPageThatFewMeasurementsFillIsReadFromTheirKeys() throws IOException {
+        SeriesSet set = set(1);
+        int measurements = 15;
+        long bytes = measurements * PODS * new TagValue("", "", "p10").heapBytes();
+        FirstValues page = new FirstValues(new Page.Wanted<>(null, bytes), Long.MAX_VALUE);
+        Set<String> tags = Set.of("pod", "job", "l1", "l2", "l3");
+
+        new SubsetValues(set, set.numbers(), tags, page).addAll(Optional.empty());
+
+        assertThat(page.build().more()).isTrue();
+        assertThat(keyReads).isGreaterThanOrEqualTo(measurements - 1);
     }
 
     @Test

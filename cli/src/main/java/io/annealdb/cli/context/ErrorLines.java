@@ -5,6 +5,11 @@ import io.annealdb.cli.terminal.Terminal;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine;
@@ -51,7 +56,7 @@ public final class ErrorLines implements IParameterExceptionHandler, IExecutionE
             return failure.exitCode();
         }
         if (e instanceof IOException || e instanceof UncheckedIOException) {
-            print(command, sentence(e.getMessage()));
+            print(command, sentence(describe(e)));
             return ExitCode.FAILED;
         }
         if (e instanceof StatusRuntimeException refused) {
@@ -62,6 +67,29 @@ public final class ErrorLines implements IParameterExceptionHandler, IExecutionE
         print(command, "this is a bug in AnnealDB, please report it: " + e);
         e.printStackTrace(terminal.err());
         return ExitCode.FAILED;
+    }
+
+    /** For the most common failures of a file, Java's message is its path alone. */
+    static String describe(Exception failure) {
+        Throwable cause = failure.getCause();
+        if (failure instanceof UncheckedIOException unchecked
+                && cause.toString().equals(failure.getMessage())) {
+            return describe(unchecked.getCause());
+        }
+        if (!(failure instanceof FileSystemException file) || file.getReason() != null) {
+            return failure.getMessage();
+        }
+        return file.getMessage()
+                + switch (file) {
+                    case AccessDeniedException _ ->
+                            ": permission denied. Run this as its owner, or name another path";
+                    case NoSuchFileException _ ->
+                            " does not exist and was not created. Check the path";
+                    case FileAlreadyExistsException _ ->
+                            " exists already. Remove it, or name another path";
+                    case NotDirectoryException _ -> " is not a directory. Check the path";
+                    default -> ": " + file.getClass().getSimpleName();
+                };
     }
 
     private static String unknown(CommandSpec command, String argument) {

@@ -54,6 +54,7 @@ class DeleteCheckTest {
             })
     void oneOnTagsAndTimePasses(String text) {
         assertThat(passes(text)).isTrue();
+        assertThat(cluster.askedByShard()).isZero();
     }
 
     @ParameterizedTest

@@ -6,6 +6,7 @@ import io.annealdb.points.TimeRange;
 import io.annealdb.query.exec.HashSlot;
 import io.annealdb.query.exec.Inquiry;
 import io.annealdb.query.exec.KnownNames;
+import io.annealdb.query.exec.Question;
 import io.annealdb.query.exec.ShardCatalog;
 import io.annealdb.query.exec.ShardSource;
 import java.util.ArrayList;
@@ -29,6 +30,7 @@ final class FakeCluster implements ShardCatalog, MetadataCatalog {
     private boolean onOneNode;
     private Optional<KnownNames> known = Optional.empty();
     private int roundTrips;
+    private int askedByShard;
     private long answersLeft = Long.MAX_VALUE;
 
     FakeCluster(long groupNs, int shardsPerGroup, int runLength) {
@@ -74,6 +76,7 @@ final class FakeCluster implements ShardCatalog, MetadataCatalog {
     }
 
     private <A> void answer(Inquiry<A> inquiry) {
+        askedByShard += inquiry.question() instanceof Question.Merged ? 0 : inquiry.shards().size();
         for (ShardSource shard : inquiry.shards()) {
             if (answersLeft-- == 0) {
                 throw QueryException.tooCostly("memory nearly full");
@@ -85,6 +88,11 @@ final class FakeCluster implements ShardCatalog, MetadataCatalog {
     /** One round trip costs too much, when so many more shards have answered. */
     void refuseNextAfter(int answers) {
         answersLeft = answers;
+    }
+
+    /** How many answers a node could not have merged with others. */
+    int askedByShard() {
+        return askedByShard;
     }
 
     /** How often several shards were asked at the same time. */

@@ -1,5 +1,6 @@
 package io.annealdb.query.statement;
 
+import com.google.common.collect.Iterators;
 import io.annealdb.points.FieldType;
 import io.annealdb.points.MeasurementPage;
 import io.annealdb.points.SeriesPredicate;
@@ -16,6 +17,7 @@ import io.annealdb.query.exec.ShardSource;
 import io.annealdb.query.plan.TimeSplit;
 import io.annealdb.query.plan.Times;
 import java.util.Collection;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -59,7 +61,25 @@ public final class DeleteCheck {
         return !DeletePlan.comparesValues(where.rest(), Set.of());
     }
 
+    /** Each node merges the fields of its shards; only a refusal has to name one of them. */
     private void check(
+            OpenShards open, List<ShardSource> held, SeriesPredicate series, Expr condition) {
+        Iterator<Map.Entry<String, Map<String, Set<FieldType>>>> merged =
+                new MeasurementPages<>(
+                        context,
+                        MeasurementPage::ofFields,
+                        page ->
+                                open.askMerged(
+                                        held,
+                                        new NameQuestion.FieldsByMeasurement(series, page.range()),
+                                        page::addAll));
+        if (Iterators.any(
+                merged, each -> DeletePlan.comparesValues(condition, each.getValue().keySet()))) {
+            checkEach(open, held, series, condition);
+        }
+    }
+
+    private void checkEach(
             OpenShards open, List<ShardSource> held, SeriesPredicate series, Expr condition) {
         new MeasurementPages<>(
                         context,

@@ -1,6 +1,8 @@
 package io.annealdb.storage.shard;
 
+import io.annealdb.points.Each;
 import io.annealdb.points.FieldType;
+import io.annealdb.points.SeriesPredicate;
 import io.annealdb.storage.shard.read.LocalView;
 import io.annealdb.storage.shard.state.Majority;
 import java.util.ArrayList;
@@ -33,14 +35,49 @@ final class MergedFields {
         this.last = new Object[names.size()];
     }
 
+    /**
+     * A shard keeps the fields of a measurement whose series are deleted. Whether one is left is
+     * asked only of the measurements that the shard would add to: mostly of none.
+     */
     void add(LocalView shard) {
         Majority<Map<String, Set<FieldType>>> most = shard.commonFields(names.size()).orElse(null);
+        boolean deletes = shard.hasDeletes();
+        List<Integer> adding = new ArrayList<>();
         for (int at = 0; at < last.length; at++) {
             String name = names.get(at);
-            boolean known =
-                    most != null && last[at] == most.value() && !most.exceptions().contains(name);
-            if (!known) {
-                add(at, shard.fields(name));
+            if (most != null && last[at] == most.value() && !most.exceptions().contains(name)) {
+                continue;
+            }
+            Map<String, Set<FieldType>> fields = shard.fields(name);
+            if (!deletes || isCovered(at, fields)) {
+                add(at, fields);
+            } else {
+                adding.add(at);
+            }
+        }
+        if (!adding.isEmpty()) {
+            addVisible(shard, adding);
+        }
+    }
+
+    private boolean isCovered(int at, Map<String, Set<FieldType>> fields) {
+        Map<String, Set<FieldType>> known = union.get(at);
+        if (fields.isEmpty() || fields == last[at]) {
+            return true;
+        }
+        return known != null && FieldType.union(known, fields).equals(known);
+    }
+
+    private void addVisible(LocalView shard, List<Integer> asked) {
+        Set<String> visible =
+                shard.measurements(
+                        new SeriesPredicate.Any(
+                                Each.map(
+                                        asked,
+                                        at -> new SeriesPredicate.MeasurementIs(names.get(at)))));
+        for (int at : asked) {
+            if (visible.contains(names.get(at))) {
+                add(at, shard.fields(names.get(at)));
             }
         }
     }

@@ -84,7 +84,7 @@ public final class MergedNames extends IndexedNames {
             progress.run();
             try (LocalView view = view(shard)) {
                 view.setCheckpoint(progress);
-                if (byName && !view.hasDeletes()) {
+                if (byName) {
                     merged.add(view);
                 } else {
                     page.addAll(view.fieldsByMeasurement(predicate, range));

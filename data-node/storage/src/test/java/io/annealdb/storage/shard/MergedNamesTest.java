@@ -3,6 +3,7 @@ package io.annealdb.storage.shard;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.annealdb.points.Delete;
 import io.annealdb.points.FieldValue;
 import io.annealdb.points.MeasurementRange;
 import io.annealdb.points.NameSource;
@@ -154,6 +155,24 @@ class MergedNamesTest {
             assertThat(first.fields("m")).containsOnlyKeys("a", "b");
             assertThat(second.fields("m")).containsOnlyKeys("a");
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2})
+    void theFieldsOfAMeasurementCountOnlyInShardsWhereItIsNotDeleted(int deleted)
+            throws IOException {
+        for (ShardId id : IDS) {
+            boolean gone = id.equals(IDS.get(deleted));
+            shard(id).store(row("a"));
+            shard(id).store(row(gone ? "gone" : "f" + id.value()));
+            SeriesPredicate series = new SeriesPredicate.MeasurementIs(gone ? "m" : "other");
+            shard(id).store(new Delete(source.nextStamp(), series, Long.MIN_VALUE, Long.MAX_VALUE));
+        }
+
+        assertThat(merged().fieldsByMeasurement(EVERY, MeasurementRange.ALL).get("m"))
+                .hasSize(3)
+                .containsKey("a")
+                .doesNotContainKey("gone");
     }
 
     private Rows row(String field) {

@@ -83,8 +83,7 @@ public final class ErrorLines implements IParameterExceptionHandler, IExecutionE
                 + switch (file) {
                     case AccessDeniedException _ ->
                             ": permission denied. Run this as its owner, or name another path";
-                    case NoSuchFileException _ ->
-                            " does not exist and was not created. Check the path";
+                    case NoSuchFileException _ -> ": no such file or directory. Check the path";
                     case FileAlreadyExistsException _ ->
                             " exists already. Remove it, or name another path";
                     case NotDirectoryException _ -> " is not a directory. Check the path";

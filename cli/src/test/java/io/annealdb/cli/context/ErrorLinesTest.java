@@ -14,7 +14,7 @@ class ErrorLinesTest {
         assertThat(ErrorLines.describe(new AccessDeniedException("/a")))
                 .startsWith("/a: permission denied. Run");
         assertThat(ErrorLines.describe(new UncheckedIOException(new NoSuchFileException("/a"))))
-                .startsWith("/a does not exist");
+                .startsWith("/a: no such file");
     }
 
     @Test

@@ -18,6 +18,7 @@ final class PagedNames<T extends Page.Name<T>> implements Iterator<T> {
     /** The first page is small: a LIMIT mostly wants no more. */
     private static final long FIRST_BYTES = 256 << 10;
 
+    /** Of the first of large pages, where the query's share of memory has room for it. */
     private static final long LARGE_BYTES = 8 << 20;
 
     /** Of a first page, for each name that is read: shards share it, and names may be long. */

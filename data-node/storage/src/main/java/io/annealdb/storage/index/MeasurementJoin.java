@@ -27,7 +27,7 @@ final class MeasurementJoin {
     /** Passing over a name costs about as much as joining so many series. */
     static final int SERIES_PER_NAME = 4;
 
-    /** So many tags has a series, of any number that are joined. */
+    /** A series is taken to have at most so many of the tags that are joined. */
     private static final int USUAL_TAGS = 8;
 
     /** Their table has 4 MiB. */
@@ -95,9 +95,9 @@ final class MeasurementJoin {
         RoaringBitmap left = RoaringBitmap.and(some, set.numbers());
         while (!left.isEmpty()) {
             long from = left.first();
-            RoaringBitmap range = left.selectRange(from, from + RANGE_SERIES);
-            left.remove(from, from + RANGE_SERIES);
-            work.accept(new MeasurementJoin(set, range, ordinals));
+            RoaringBitmap range = RoaringBitmap.bitmapOfRange(from, from + RANGE_SERIES);
+            work.accept(new MeasurementJoin(set, RoaringBitmap.and(left, range), ordinals));
+            left.andNot(range);
         }
     }
 

@@ -165,7 +165,7 @@ final class SubsetValues {
             addOfValues(measurement, members, Long.MAX_VALUE);
         }
         page.endMeasurement();
-        return MEASUREMENT_COST + Math.min(keysCost, valuesCost);
+        return MEASUREMENT_COST + Math.min(keysCost, pageCost);
     }
 
     /** Adds the values of each key that it is given. */

@@ -6,10 +6,12 @@ import io.annealdb.points.Page;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.TagValue;
 import io.annealdb.storage.disk.SimulatedDirectory;
+import io.annealdb.storage.series.Names;
 import io.annealdb.storage.series.SeriesFile;
 import io.annealdb.storage.series.SeriesFileWriter;
 import io.annealdb.storage.series.SeriesSet;
 import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -41,6 +43,7 @@ class MeasurementJoinTest {
 
     private final Map<Integer, SeriesKey> keys = new TreeMap<>();
     private int keyReads;
+    private int passes;
 
     /** Names whose bytes are in another order than their texts are among them. */
     private static SeriesKey key(int metric, int pod) {
@@ -76,8 +79,12 @@ class MeasurementJoinTest {
         if (gap == IN_MEMORY) {
             return counting(new HeadView(head, new Object()));
         }
+        return file(sorted, postings);
+    }
+
+    private SeriesSet file(Map<SeriesKey, Integer> sorted, Postings postings) throws IOException {
         SimulatedDirectory disk = new SimulatedDirectory(new Random(1));
-        try (SeriesFileWriter out = new SeriesFileWriter(disk, "1.series", keys.size())) {
+        try (SeriesFileWriter out = new SeriesFileWriter(disk, "1.series", sorted.size())) {
             for (var each : sorted.entrySet()) {
                 out.series(each.getKey().bytes(), each.getKey().bytes().length, each.getValue());
             }
@@ -87,16 +94,24 @@ class MeasurementJoinTest {
         return counting(SeriesFile.open(disk, "1.series", () -> {}));
     }
 
-    /** Counts the calls that read keys. */
     private SeriesSet counting(SeriesSet set) {
-        return (SeriesSet)
-                Proxy.newProxyInstance(
-                        getClass().getClassLoader(),
-                        new Class<?>[] {SeriesSet.class},
-                        (_, method, arguments) -> {
-                            keyReads += method.getName().matches("key|forEach.*") ? 1 : 0;
-                            return method.invoke(set, arguments);
-                        });
+        return counting(SeriesSet.class, set);
+    }
+
+    /** Counts the calls that read keys, and those that pass over all postings. */
+    private <T> T counting(Class<T> type, T target) {
+        InvocationHandler counter =
+                (_, method, arguments) -> {
+                    keyReads +=
+                            type == SeriesSet.class && method.getName().matches("key|forEach.*")
+                                    ? 1
+                                    : 0;
+                    passes += method.getName().equals("forEachPostings") ? 1 : 0;
+                    Object result = method.invoke(target, arguments);
+                    return result instanceof Names names ? counting(Names.class, names) : result;
+                };
+        return type.cast(
+                Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, counter));
     }
 
     private RoaringBitmap random(int percent) {
@@ -225,7 +240,22 @@ class MeasurementJoinTest {
         new SubsetValues(set, set.numbers(), tags, page).addAll(Optional.empty());
 
         assertThat(page.build().more()).isTrue();
-        assertThat(keyReads).isGreaterThanOrEqualTo(measurements - 1);
+        assertThat(passes).isZero();
+    }
+
+    @Test
+    void aLimitThatEndsEachMeasurementEarlyNeedsNoPassOverAllValues() throws IOException {
+        Map<SeriesKey, Integer> sorted = new TreeMap<>();
+        Postings postings = new Postings();
+        for (int number = 0; number < 40_000; number++) {
+            SeriesKey key = SeriesKey.ofCanonical("m" + number % 40 + ",id=" + (100_000 + number));
+            sorted.put(key, number);
+            postings.add(key, number);
+        }
+        SeriesSet set = file(sorted, postings);
+
+        assertThat(paged(set, set.numbers(), Set.of("id"), 1 << 20, 1)).hasSize(40);
+        assertThat(passes).isZero();
     }
 
     @Test

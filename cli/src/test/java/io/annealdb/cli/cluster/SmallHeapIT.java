@@ -178,7 +178,7 @@ class SmallHeapIT {
             }
             assertThat(cluster.query(1, "d", "SELECT job7999 FROM jobs").body()).contains(",1]]");
             DevCluster.Reply reply = cluster.query(1, "d", "SELECT last(value) FROM /7[.]load/");
-            assertThat(reply.json().at("/results/0/series")).hasSize(20_000);
+            assertThat(reply.json().at("/results/0/series")).as(reply::body).hasSize(20_000);
             assertThat(
                             cluster.query(1, "d", "SHOW MEASUREMENTS")
                                     .json()

@@ -9,7 +9,10 @@ import java.lang.management.MemoryType;
 import java.lang.management.MemoryUsage;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import javax.management.ListenerNotFoundException;
 import javax.management.NotificationEmitter;
 import javax.management.NotificationListener;
@@ -21,9 +24,12 @@ import javax.management.openmbean.CompositeData;
  *
  * <p>The small collections of G1 leave much of the garbage among old objects to later ones. So
  * their word counts only where next to nothing is free; that of a whole collection counts before.
+ *
+ * <p>Shares are of the whole heap. The serial collector's pool of old objects is two thirds of it,
+ * and what does not fit there stays among the young ones.
  */
 final class HeapWatch implements AutoCloseable {
-    /** Of the heap's old objects: what live data of an engine does not come to. */
+    /** What live data of an engine does not come to. */
     private static final double FULL = 0.8;
 
     private static final double FULL_WITH_GARBAGE = 0.92;
@@ -67,19 +73,23 @@ final class HeapWatch implements AutoCloseable {
         }
     }
 
+    private static Stream<MemoryPoolMXBean> heapPools() {
+        return ManagementFactory.getMemoryPoolMXBeans().stream()
+                .filter(pool -> pool.getType() == MemoryType.HEAP);
+    }
+
     /** Those for young objects are emptied by each collection. */
     private static List<MemoryPoolMXBean> oldPools() {
-        return ManagementFactory.getMemoryPoolMXBeans().stream()
-                .filter(pool ->
-                        pool.getType() == MemoryType.HEAP && pool.isUsageThresholdSupported())
+        return heapPools()
+                .filter(MemoryPoolMXBean::isUsageThresholdSupported)
                 .filter(pool ->
                         pool.isCollectionUsageThresholdSupported() && pool.getUsage().getMax() > 0)
                 .toList();
     }
 
     /**
-     * Collects all garbage, and returns the share of the room for old objects that stays in use; 0
-     * if the JVM was started so that it ignores the request.
+     * Collects all garbage, and returns the share of the heap that stays in use; 0 if the JVM was
+     * started so that it ignores the request.
      */
     static double liveShare() {
         long before = collections();
@@ -87,11 +97,7 @@ final class HeapWatch implements AutoCloseable {
         if (collections() == before) {
             return 0;
         }
-        return oldPools().stream()
-                .map(MemoryPoolMXBean::getCollectionUsage)
-                .mapToDouble(left -> left.getUsed() / (double) left.getMax())
-                .max()
-                .orElse(0);
+        return shareOfHeap(heapPools().map(MemoryPoolMXBean::getCollectionUsage));
     }
 
     private static long collections() {
@@ -105,11 +111,10 @@ final class HeapWatch implements AutoCloseable {
      * objects faster than small collections take it: a whole one, which is due then, tells.
      */
     static boolean isFullWithoutGarbage() {
-        List<MemoryPoolMXBean> pools = oldPools();
-        if (pools.stream().anyMatch(pool -> wasLeftFull(pool.getName()))) {
+        if (wasLeftFull()) {
             return true;
         }
-        if (pools.stream().noneMatch(pool -> hasNextToNothingFree(pool.getUsage()))) {
+        if (oldPools().stream().noneMatch(pool -> hasNextToNothingFree(pool.getUsage()))) {
             return false; // it has been collected since the notification
         }
         double live = liveShare();
@@ -117,25 +122,31 @@ final class HeapWatch implements AutoCloseable {
     }
 
     private static boolean isFull(MemoryNotificationInfo old) {
-        return hasNextToNothingFree(old.getUsage()) || wasLeftFull(old.getPoolName());
+        return hasNextToNothingFree(old.getUsage()) || wasLeftFull();
     }
 
     private static boolean hasNextToNothingFree(MemoryUsage old) {
-        return old.getUsed() > old.getMax() * FULL_WITH_GARBAGE;
+        return shareOfHeap(Stream.of(old)) > FULL_WITH_GARBAGE;
     }
 
-    /** Whether a whole collection has just left a pool nearly full. */
-    private static boolean wasLeftFull(String pool) {
+    /** Whether a whole collection has just left the heap nearly full. */
+    private static boolean wasLeftFull() {
         return ManagementFactory.getPlatformMXBeans(GarbageCollectorMXBean.class).stream()
                 .filter(collector -> !SMALL_COLLECTIONS.contains(collector.getName()))
                 .map(GarbageCollectorMXBean::getLastGcInfo)
-                .anyMatch(last -> last != null && leftLittle(last, pool));
+                .anyMatch(last -> last != null && leftLittle(last));
     }
 
-    private static boolean leftLittle(GcInfo last, String pool) {
+    private static boolean leftLittle(GcInfo last) {
         long age = ManagementFactory.getRuntimeMXBean().getUptime() - last.getEndTime();
-        MemoryUsage left = last.getMemoryUsageAfterGc().get(pool);
-        return age < RECENT.toMillis() && left.getUsed() > left.getMax() * FULL;
+        Map<String, MemoryUsage> left = last.getMemoryUsageAfterGc();
+        return age < RECENT.toMillis()
+                && shareOfHeap(heapPools().map(pool -> left.get(pool.getName()))) > FULL;
+    }
+
+    private static double shareOfHeap(Stream<MemoryUsage> pools) {
+        long used = pools.filter(Objects::nonNull).mapToLong(MemoryUsage::getUsed).sum();
+        return used / (double) Runtime.getRuntime().maxMemory();
     }
 
     @Override

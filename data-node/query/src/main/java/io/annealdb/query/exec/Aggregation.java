@@ -20,24 +20,10 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * What a statement makes of the rows of its groups.
- *
- * @param tags that groups are told apart by, sorted
- * @param beside the columns that are shown of the points that a selector picks
- * @param filter which rows count
- * @param subquery whose columns the calls and the filter read; empty if they read stored fields
- * @param rowsMax of the statement; unless it is 0, totals are sent with the number of their rows
- * @param format in which its totals are sent
+ * What a statement makes of the rows of its groups. A wildcard may stand for thousands of calls, so
+ * what each shard wants to know of all of them is worked out once. Any thread may use it.
  */
-public record Aggregation(
-        List<String> tags,
-        List<Aggregate> calls,
-        ReadTimes times,
-        List<ColumnRef> beside,
-        RowFilter filter,
-        Optional<Projection> subquery,
-        long rowsMax,
-        TotalsFormat format) {
+public final class Aggregation {
     private static final Set<String> PORTABLE =
             Set.of("count", "sum", "mean", "min", "max", "first", "last", "spread", "stddev");
 
@@ -46,10 +32,53 @@ public record Aggregation(
 
     private static final long POINTS_MAX = 100_000;
 
-    public Aggregation {
-        tags = List.copyOf(tags);
-        calls = List.copyOf(calls);
-        beside = List.copyOf(beside);
+    private final List<String> tags;
+    private final List<Aggregate> calls;
+    private final ReadTimes times;
+    private final List<ColumnRef> beside;
+    private final RowFilter filter;
+    private final Optional<Projection> subquery;
+    private final long rowsMax;
+    private final TotalsFormat format;
+    private final boolean portable;
+    private final boolean roundsByOrder;
+    private final boolean keepsValues;
+    private final boolean takesSummaries;
+    private final RowSink.Edge edge;
+    private volatile ColumnReader storedReader; // null until it is needed, and over a subquery
+
+    public Aggregation(
+            List<String> tags,
+            List<Aggregate> calls,
+            ReadTimes times,
+            List<ColumnRef> beside,
+            RowFilter filter,
+            Optional<Projection> subquery,
+            long rowsMax,
+            TotalsFormat format) {
+        this.tags = List.copyOf(tags);
+        this.calls = List.copyOf(calls);
+        this.times = times;
+        this.beside = List.copyOf(beside);
+        this.filter = filter;
+        this.subquery = subquery;
+        this.rowsMax = rowsMax;
+        this.format = format;
+        this.portable = hasOnly(call -> PORTABLE.contains(call.function()));
+        this.roundsByOrder =
+                Iterables.any(
+                        calls,
+                        call -> PORTABLE.contains(call.function()) && !mergesInAnyOrder(call));
+        this.keepsValues = Iterables.any(calls, this::keepsValues);
+        this.takesSummaries =
+                subquery.isEmpty()
+                        && hasOneLookback()
+                        && (portable
+                                || hasOnly(call ->
+                                        mergesInAnyOrder(call)
+                                                || keepsValues(call)
+                                                || isExtremes(call)));
+        this.edge = findEdge();
     }
 
     /** Of all rows, and with nothing beside the calls. */
@@ -63,6 +92,44 @@ public record Aggregation(
                 Optional.empty(),
                 0,
                 TotalsFormat.COUNTERS);
+    }
+
+    /** That groups are told apart by, sorted. */
+    public List<String> tags() {
+        return tags;
+    }
+
+    public List<Aggregate> calls() {
+        return calls;
+    }
+
+    public ReadTimes times() {
+        return times;
+    }
+
+    /** The columns that are shown of the points that a selector picks. */
+    public List<ColumnRef> beside() {
+        return beside;
+    }
+
+    /** Which rows count. */
+    public RowFilter filter() {
+        return filter;
+    }
+
+    /** Whose columns the calls and the filter read; empty if they read stored fields. */
+    public Optional<Projection> subquery() {
+        return subquery;
+    }
+
+    /** Of the statement; unless it is 0, totals are sent with the number of their rows. */
+    public long rowsMax() {
+        return rowsMax;
+    }
+
+    /** In which its totals are sent. */
+    public TotalsFormat format() {
+        return format;
     }
 
     /** The same as a shard computes it, where no rows are looked at by whoever merges. */
@@ -112,8 +179,7 @@ public record Aggregation(
 
     /** Whether the last digits of a result depend on the order of rows. */
     public boolean roundsByOrder() {
-        return Iterables.any(
-                calls, call -> PORTABLE.contains(call.function()) && !mergesInAnyOrder(call));
+        return roundsByOrder;
     }
 
     /** The same, or those of the calls of its subquery. */
@@ -155,7 +221,7 @@ public record Aggregation(
 
     /** Whether the states of all calls are of fixed size, with one result a bucket. */
     public boolean portable() {
-        return hasOnly(call -> PORTABLE.contains(call.function()));
+        return portable;
     }
 
     /** Of stddev() the last digit depends on how many points its state has in all. */
@@ -168,11 +234,7 @@ public record Aggregation(
      * floats differently, which is not worth it beside a call that needs most rows anyway.
      */
     boolean takesSummaries() {
-        return subquery.isEmpty()
-                && hasOneLookback()
-                && (portable()
-                        || hasOnly(call ->
-                                mergesInAnyOrder(call) || keepsValues(call) || isExtremes(call)));
+        return takesSummaries;
     }
 
     /** Whether nodes of all releases compute it. */
@@ -192,6 +254,10 @@ public record Aggregation(
 
     /** Which of the rows that count of a series decides all calls, if it has a value for each. */
     RowSink.Edge edge() {
+        return edge;
+    }
+
+    private RowSink.Edge findEdge() {
         if (times.interval() > 0 || times.lookback() > 0 || innerCalls().isPresent()) {
             return RowSink.Edge.NONE;
         }
@@ -249,7 +315,7 @@ public record Aggregation(
 
     /** Whether a state grows with the different values of its bucket, and can be sent. */
     boolean keepsValues() {
-        return Iterables.any(calls, this::keepsValues);
+        return keepsValues;
     }
 
     public static boolean isQuantile(Aggregate call) {
@@ -421,6 +487,16 @@ public record Aggregation(
 
     /** Gives each call's column as the call reads it, the fields beside, those of the filter. */
     ColumnReader reader() {
+        if (subquery.isPresent()) {
+            return subquery.get().reader(wanted());
+        }
+        if (storedReader == null) {
+            storedReader = new ColumnReader(wanted());
+        }
+        return storedReader;
+    }
+
+    private List<ColumnReader.Wanted> wanted() {
         List<ColumnReader.Wanted> wanted = new ArrayList<>();
         calls.forEach(call -> wanted.add(ColumnReader.Wanted.of(call.argument())));
         for (ColumnRef column : beside) {
@@ -429,7 +505,7 @@ public record Aggregation(
             }
         }
         wanted.addAll(filter.columns());
-        return subquery.isEmpty() ? new ColumnReader(wanted) : subquery.get().reader(wanted);
+        return wanted;
     }
 
     PickedRow pickedRow() {
@@ -448,5 +524,24 @@ public record Aggregation(
      */
     public static Aggregation decode(byte[] bytes) {
         return AggregationCodec.decode(bytes);
+    }
+
+    private List<Object> parts() {
+        return List.of(tags, calls, times, beside, filter, subquery, rowsMax, format);
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return this == other || other instanceof Aggregation that && parts().equals(that.parts());
+    }
+
+    @Override
+    public int hashCode() {
+        return parts().hashCode();
+    }
+
+    @Override
+    public String toString() {
+        return "Aggregation" + parts();
     }
 }

@@ -15,7 +15,7 @@ import java.util.function.UnaryOperator;
 
 /**
  * Turns the columns of a scan into the columns that are wanted, each in the type it is wanted in:
- * numbers are cast, values of other types are left out.
+ * numbers are cast, values of other types are left out. One of stored fields is for any thread.
  */
 public final class ColumnReader {
     /**
@@ -46,7 +46,7 @@ public final class ColumnReader {
     private final int[] places; // in the scan, one a column wanted; -1 for none
     private final Column[] allMissing;
     private final UnaryOperator<SeriesColumns> projection;
-    private int[][] madeOf; // null until a summary is read
+    private volatile int[][] madeOf; // null until a summary is read
 
     /**
      * @param readable whether the measurement may have values in the type wanted. What has none is

@@ -36,9 +36,6 @@ public final class GroupTotals implements RowSink, AutoCloseable {
 
     private final Aggregation what;
     private final PickedRow beside;
-    private final boolean takesSummaries;
-    private final boolean portable;
-    private final boolean roundsByOrder;
     private final boolean needsOneRow; // of a series
     private final boolean closed;
     private final boolean ascending;
@@ -79,9 +76,6 @@ public final class GroupTotals implements RowSink, AutoCloseable {
         this.held = new HeldBytes(holding);
         this.what = what;
         this.beside = beside;
-        this.takesSummaries = what.takesSummaries();
-        this.portable = what.portable();
-        this.roundsByOrder = what.roundsByOrder();
         this.needsOneRow = what.edge() != Edge.NONE;
         this.closed = wanted != null;
         this.ascending = ascending;
@@ -137,7 +131,7 @@ public final class GroupTotals implements RowSink, AutoCloseable {
     /** All its rows count: a condition is the caller's to test. */
     @Override
     public boolean takes(SeriesSummary run) {
-        if (!takesSummaries) {
+        if (!what.takesSummaries()) {
             return false;
         }
         int group = group(run.series());
@@ -151,7 +145,7 @@ public final class GroupTotals implements RowSink, AutoCloseable {
 
     @Override
     public boolean mayTake(long minTime, long maxTime) {
-        return takesSummaries && groups().isOneBucket(minTime, maxTime);
+        return what.takesSummaries() && groups().isOneBucket(minTime, maxTime);
     }
 
     @Override
@@ -249,8 +243,8 @@ public final class GroupTotals implements RowSink, AutoCloseable {
         if (!held.isDue(all)) {
             return;
         }
-        long bytes = all - (portable ? groups().unfilledBytes(group) : 0);
-        noticeWaits = roundsByOrder && !seriesEnded && mayWait(bytes - held.notified());
+        long bytes = all - (what.portable() ? groups().unfilledBytes(group) : 0);
+        noticeWaits = what.roundsByOrder() && !seriesEnded && mayWait(bytes - held.notified());
         if (!noticeWaits) {
             notice(bytes);
         }

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -88,11 +89,34 @@ class RareFieldsTest {
                 assertThat(values(view, some)).isNotEmpty().isEqualTo(expected);
                 assertThat(view.estimate(some, SERIES / 2)).isPresent();
             }
+            assertSkipsAmongFew(view);
             ShardView.Scan first = new ShardView.Scan(METRICS, List.of("f8"), 0, 9, true);
             ShardView.Scan second = new ShardView.Scan(METRICS, List.of("f9"), 0, 9, true);
             assertThat(values(view, first)).isNotEmpty();
             assertThat(values(view, second)).isNotEmpty();
         }
+    }
+
+    private static void assertSkipsAmongFew(ShardView view) {
+        List<SeriesPredicate> pods =
+                IntStream.range(0, 200)
+                        .<SeriesPredicate>mapToObj(
+                                series -> new SeriesPredicate.SeriesIs(key(series)))
+                        .toList();
+        SeriesPredicate few = new SeriesPredicate.Any(pods);
+        ShardView.Scan some =
+                new ShardView.Scan(
+                        new SeriesPredicate.All(List.of(METRICS, few)),
+                        List.of("f50", "f51"),
+                        0,
+                        9,
+                        true);
+        ShardView.Scan all = new ShardView.Scan(few, some.fields(), 0, 9, true);
+
+        assertThat(values(view, some)).isNotEmpty().isEqualTo(values(view, all));
+        assertThat(view.estimate(some, 100)).isPresent();
+        assertThat(view.estimate(new ShardView.Scan(METRICS, List.of("none"), 0, 9, true), 0))
+                .isPresent();
     }
 
     private static List<String> values(ShardView view, ShardView.Scan scan) {

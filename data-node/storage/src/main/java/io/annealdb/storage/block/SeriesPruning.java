@@ -1,9 +1,11 @@
 package io.annealdb.storage.block;
 
+import com.google.common.base.Suppliers;
 import io.annealdb.storage.merge.RareFields;
-import java.util.Arrays;
+import io.annealdb.storage.merge.ShapeFilters;
 import java.util.BitSet;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.roaringbitmap.RoaringBitmap;
 
 /** Leaves out the series of a file that a read has no use for, where that pays. For any thread. */
@@ -21,10 +23,12 @@ final class SeriesPruning {
     private final LazyIndex index;
     private final LazySection<SeriesLifetimes> lifetimes;
     private final LazySection<SeriesByShape> byShape;
+    private final Supplier<ShapeFilters> filters;
 
     SeriesPruning(BlockFile file, LazyIndex index) {
         this.file = file;
         this.index = index;
+        this.filters = Suppliers.memoize(() -> new ShapeFilters(index.shapes()));
         this.lifetimes =
                 new LazySection<>(
                         () -> file.seriesCount() / BUILD_RATIO,
@@ -49,7 +53,7 @@ final class SeriesPruning {
     /** Removes series of the file that have none of some fields there. */
     void keepWith(RoaringBitmap series, RareFields fields) {
         int count = series.getCardinality();
-        Optional<BitSet> shapes = fields.shapesAmong(Arrays.asList(index.shapes()), count);
+        Optional<BitSet> shapes = fields.shapesAmong(index.shapes(), filters, count);
         if (shapes.isEmpty()) {
             return;
         }

@@ -3,12 +3,15 @@ package io.annealdb.storage.merge;
 import com.google.common.collect.Iterables;
 import io.annealdb.points.FieldType;
 import io.annealdb.points.Shape;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntPredicate;
+import java.util.function.Supplier;
 
 /**
  * The fields of a scan where they are few of those of their measurement: most of its series may
@@ -22,6 +25,17 @@ public final class RareFields {
 
     /** Where one shape has so many of a hundred fields, the others are much like it. */
     private static final int WHOLE_PERCENT = 90;
+
+    /** So many shapes are looked at in the time that a scan takes to pass over one series. */
+    private static final int SHAPES_A_SERIES = 4;
+
+    /** The same by their {@link ShapeFilters}. */
+    private static final int FILTERS_A_SERIES = 64;
+
+    /** Filters are for so many shapes, and so few columns. */
+    private static final int FILTERED_MIN = 32;
+
+    private static final int FILTERED_COLUMNS_MAX = 32;
 
     private final Set<Shape.Column> columns = new HashSet<>();
     private final long wholeFields;
@@ -53,12 +67,27 @@ public final class RareFields {
      * @param series how many would be looked at
      */
     public Optional<BitSet> shapesAmong(List<Shape> shapes, int series) {
-        if (shapes.size() > series) {
-            return Optional.empty();
+        return shapes.size() > (long) SHAPES_A_SERIES * series
+                ? Optional.empty()
+                : shapesAmong(shapes, _ -> true);
+    }
+
+    /** The same for the shapes of a file, whose filters are asked for only if that pays. */
+    public Optional<BitSet> shapesAmong(
+            Shape[] shapes, Supplier<ShapeFilters> filters, int series) {
+        List<Shape> all = Arrays.asList(shapes);
+        if (shapes.length < FILTERED_MIN || columns.size() > FILTERED_COLUMNS_MAX) {
+            return shapesAmong(all, series);
         }
+        return shapes.length > (long) FILTERS_A_SERIES * series
+                ? Optional.empty()
+                : shapesAmong(all, filters.get().mayHaveAny(columns.toArray(Shape.Column[]::new)));
+    }
+
+    private Optional<BitSet> shapesAmong(List<Shape> shapes, IntPredicate candidates) {
         BitSet found = new BitSet();
         for (int offset = 0; offset < shapes.size(); offset++) {
-            Shape shape = shapes.get(offset);
+            Shape shape = candidates.test(offset) ? shapes.get(offset) : null;
             if (shape != null && isIn(shape)) {
                 if (shape.size() >= wholeFields) {
                     return Optional.empty();

@@ -334,7 +334,7 @@ public final class LocalView extends IndexedNames implements ShardView {
         if (!EdgeSearch.fits(scan) || within.isKnownToBeSmall(scan)) {
             return scan;
         }
-        RoaringBitmap series = within.withFields(within.select(scan.series()), scan);
+        RoaringBitmap series = within.withFields(within.select(scan), scan);
         if (scan.progress().isPresent()) {
             new ShardProgress(scan, snapshot, index, this::fields).removeAnswered(series);
         }

@@ -1,5 +1,6 @@
 package io.annealdb.storage.shard.read;
 
+import com.google.common.collect.Iterables;
 import io.annealdb.points.FieldType;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesPredicate;
@@ -27,6 +28,9 @@ final class SnapshotSeries {
 
     /** Fewer are read without asking whether their time is that of the scan. */
     static final int PRUNED_MIN = 2_048;
+
+    /** Fewer are read without asking whether they have one of the scan's fields. */
+    private static final int BY_FIELDS_MIN = 32;
 
     /** So many times too many series are worth asking which of them live in a scan's time. */
     private static final int PRUNED_FACTOR = 32;
@@ -75,6 +79,14 @@ final class SnapshotSeries {
                 : index.catalog().select(predicate);
     }
 
+    /** As {@link #select(SeriesPredicate)}; none if the shard has none of the scan's fields. */
+    RoaringBitmap select(ShardView.Scan scan) {
+        Optional<Map<String, Set<FieldType>>> held = scan.series().onlyMeasurement().map(types);
+        return held.isPresent() && !Iterables.any(scan.fields(), held.get()::containsKey)
+                ? new RoaringBitmap()
+                : select(scan.series());
+    }
+
     /** Of many series, those that may have a visible row in a range of time, both ends included. */
     private RoaringBitmap pruned(RoaringBitmap found, long from, long to) {
         if (found.getCardinality() < PRUNED_MIN) {
@@ -86,7 +98,7 @@ final class SnapshotSeries {
 
     /** Of many series, those that may have a value of a scan's fields. */
     RoaringBitmap withFields(RoaringBitmap found, ShardView.Scan scan) {
-        if (found.getCardinality() < PRUNED_MIN) {
+        if (found.getCardinality() < BY_FIELDS_MIN) {
             return found;
         }
         return scan.series()
@@ -181,11 +193,11 @@ final class SnapshotSeries {
     RoaringBitmap unanswered(ShardView.Scan scan, ShardProgress progress) {
         if (!hasAnswers(progress)) {
             if (!isLast(scan)) {
-                remember(scan, pruned(select(scan.series()), scan));
+                remember(scan, pruned(select(scan), scan));
             }
             return lastNumbers;
         }
-        RoaringBitmap found = select(scan.series());
+        RoaringBitmap found = select(scan);
         progress.removeAnswered(found);
         return readable(pruned(found, scan));
     }
@@ -270,7 +282,7 @@ final class SnapshotSeries {
      * Those that are not too many stay for the scan, which is read next.
      */
     Optional<RoaringBitmap> atMost(ShardView.Scan scan, ShardProgress progress, int max) {
-        RoaringBitmap found = select(scan.series());
+        RoaringBitmap found = select(scan);
         if (hasAnswers(progress)) {
             progress.removeAnswered(found);
         }

@@ -53,15 +53,37 @@ public enum FieldType {
     /** The fields that either has, each with the types of both; neither is changed. */
     public static Map<String, Set<FieldType>> union(
             Map<String, Set<FieldType>> some, Map<String, Set<FieldType>> others) {
-        if (others.isEmpty() || others.equals(some)) {
+        if (covers(some, others)) {
             return some;
         }
         Map<String, Set<FieldType>> all = new HashMap<>(some);
-        others.forEach((field, types) -> all.merge(field, types, FieldType::both));
+        addAll(all, others);
         return all;
     }
 
+    /** Whether some fields include others, each with all its types. */
+    public static boolean covers(
+            Map<String, Set<FieldType>> some, Map<String, Set<FieldType>> others) {
+        if (some == others) {
+            return true;
+        }
+        for (Map.Entry<String, Set<FieldType>> field : others.entrySet()) {
+            if (!some.getOrDefault(field.getKey(), Set.of()).containsAll(field.getValue())) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** The union in place, for that of many. No set of types is changed. */
+    public static void addAll(Map<String, Set<FieldType>> all, Map<String, Set<FieldType>> others) {
+        others.forEach((field, types) -> all.merge(field, types, FieldType::both));
+    }
+
     private static Set<FieldType> both(Set<FieldType> some, Set<FieldType> others) {
+        if (some.containsAll(others)) {
+            return some;
+        }
         Set<FieldType> both = EnumSet.copyOf(some);
         both.addAll(others);
         return both;

@@ -3,6 +3,7 @@ package io.annealdb.query;
 import io.annealdb.points.FieldValue;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.TimeRange;
+import io.annealdb.query.exec.ColumnQuestion;
 import io.annealdb.query.exec.HashSlot;
 import io.annealdb.query.exec.Inquiry;
 import io.annealdb.query.exec.KnownNames;
@@ -31,6 +32,8 @@ final class FakeCluster implements ShardCatalog, MetadataCatalog {
     private Optional<KnownNames> known = Optional.empty();
     private int roundTrips;
     private int askedByShard;
+    private int fieldsAnswered;
+    private boolean ignoresFieldChoices;
     private long answersLeft = Long.MAX_VALUE;
 
     FakeCluster(long groupNs, int shardsPerGroup, int runLength) {
@@ -81,8 +84,34 @@ final class FakeCluster implements ShardCatalog, MetadataCatalog {
             if (answersLeft-- == 0) {
                 throw QueryException.tooCostly("memory nearly full");
             }
-            inquiry.each().accept(shard, shard.ask(inquiry.question()));
+            inquiry.each().accept(shard, answer(shard, inquiry.question()));
         }
+    }
+
+    private <A> A answer(ShardSource shard, Question<A> question) {
+        A answer = shard.ask(question);
+        if (question instanceof ColumnQuestion<A> asked) {
+            if (ignoresFieldChoices) {
+                answer =
+                        asked.withColumns(
+                                answer,
+                                new ColumnQuestion.MeasurementColumns(
+                                        shard.ask(new ColumnQuestion.Fields(asked.measurement())),
+                                        asked.columns(answer).tags()));
+            }
+            fieldsAnswered += asked.columns(answer).fields().size();
+        }
+        return answer;
+    }
+
+    /** From here on its shards answer with all fields, as those of an earlier release. */
+    void ignoreFieldChoices() {
+        ignoresFieldChoices = true;
+    }
+
+    /** How many fields single shards have listed. */
+    int fieldsAnswered() {
+        return fieldsAnswered;
     }
 
     /** One round trip costs too much, when so many more shards have answered. */

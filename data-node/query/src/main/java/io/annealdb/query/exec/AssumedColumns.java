@@ -13,7 +13,12 @@ import java.util.function.Consumer;
 
 /** The fields, and perhaps the tags, that each of some shards has of one measurement. */
 final class AssumedColumns implements Assumption {
-    private final KnownFields.OfMeasurement known;
+    /** Of the shards that have answered with all their fields: those serve any statement. */
+    private final KnownFields.OfMeasurement whole;
+
+    /** Of those that have answered with the question's choice; the same if that is of all. */
+    private final KnownFields.OfMeasurement chosen;
+
     private final ColumnQuestion<?> question;
     private final Map<ShardSource, ColumnQuestion.MeasurementColumns> assumed =
             new LinkedHashMap<>();
@@ -25,7 +30,11 @@ final class AssumedColumns implements Assumption {
      * @param question for the columns alone
      */
     AssumedColumns(KnownFields known, ColumnQuestion<?> question) {
-        this.known = known.of(question.measurement());
+        this.whole = known.of(question.measurement(), FieldChoice.ALL);
+        this.chosen =
+                question.choice() == FieldChoice.ALL
+                        ? whole
+                        : known.of(question.measurement(), question.choice());
         this.question = question;
     }
 
@@ -37,11 +46,10 @@ final class AssumedColumns implements Assumption {
     Inquiry<?> assume(List<ShardSource> shards, Consumer<ColumnQuestion.MeasurementColumns> each) {
         List<ShardSource> unknown = new ArrayList<>();
         for (ShardSource shard : shards) {
-            long id = shard.shard();
-            Optional<ColumnQuestion.MeasurementColumns> before =
-                    question.tags()
-                            ? known.columns(id)
-                            : known.fields(id).map(ColumnQuestion.MeasurementColumns::of);
+            Optional<ColumnQuestion.MeasurementColumns> before = known(chosen, shard.shard());
+            if (before.isEmpty()) {
+                before = known(whole, shard.shard()).map(this::chosenOf);
+            }
             if (before.isPresent()) {
                 assumed.put(shard, before.get());
                 each.accept(before.get());
@@ -50,6 +58,27 @@ final class AssumedColumns implements Assumption {
             }
         }
         return columnsOf(unknown, question, each);
+    }
+
+    private Optional<ColumnQuestion.MeasurementColumns> known(
+            KnownFields.OfMeasurement in, long shard) {
+        return question.tags()
+                ? in.columns(shard)
+                : in.fields(shard).map(ColumnQuestion.MeasurementColumns::of);
+    }
+
+    private ColumnQuestion.MeasurementColumns chosenOf(ColumnQuestion.MeasurementColumns columns) {
+        return new ColumnQuestion.MeasurementColumns(
+                question.choice().applyTo(columns.fields()), columns.tags());
+    }
+
+    /** The choice is applied here too, for peers of earlier releases. */
+    private <A> A note(long shard, ColumnQuestion<A> asked, A answer) {
+        ColumnQuestion.MeasurementColumns columns = chosenOf(asked.columns(answer));
+        boolean partial =
+                question.choice().leftOutOf(columns.fields()) || chosen.fields(shard).isPresent();
+        return asked.withColumns(
+                answer, (partial ? chosen : whole).note(shard, columns, asked.tags()));
     }
 
     private <A> Inquiry<A> columnsOf(
@@ -61,7 +90,8 @@ final class AssumedColumns implements Assumption {
 
     /** Keeps what shards have answered so far for later statements. */
     void keep() {
-        known.keep();
+        whole.keep();
+        chosen.keep();
     }
 
     boolean isEmpty() {
@@ -98,8 +128,7 @@ final class AssumedColumns implements Assumption {
         ColumnQuestion<A> both =
                 little.form()
                         .with(
-                                question.measurement(),
-                                question.tags(),
+                                question,
                                 alone
                                         ? new Allowance(little.bytesMax())
                                         : Allowance.spanning(read, little.bytesMax()));
@@ -114,7 +143,7 @@ final class AssumedColumns implements Assumption {
                 shards,
                 asked,
                 (shard, answer) -> {
-                    A kept = known.note(shard.shard(), asked, answer);
+                    A kept = note(shard.shard(), asked, answer);
                     ColumnQuestion.MeasurementColumns before = assumed.get(shard);
                     if (before != null && !before.equals(asked.columns(kept))) {
                         changed = true;

@@ -18,6 +18,9 @@ public sealed interface ColumnQuestion<A> extends Question<A> {
     /** "" if no fields are wanted. */
     String measurement();
 
+    /** The answer may leave out other fields. */
+    FieldChoice choice();
+
     /** Whether the answer has the measurement's tags too. */
     default boolean tags() {
         return false;
@@ -28,7 +31,15 @@ public sealed interface ColumnQuestion<A> extends Question<A> {
     A withColumns(A answer, MeasurementColumns columns);
 
     /** The fields of a measurement, each with all types that the shard holds of it. */
-    record Fields(String measurement) implements ColumnQuestion<Map<String, Set<FieldType>>> {
+    record Fields(String measurement, FieldChoice choice)
+            implements ColumnQuestion<Map<String, Set<FieldType>>> {
+        /** For a read that brings no columns. */
+        public static final Fields NONE = new Fields("");
+
+        public Fields(String measurement) {
+            this(measurement, FieldChoice.ALL);
+        }
+
         @Override
         public MeasurementColumns columns(Map<String, Set<FieldType>> answer) {
             return MeasurementColumns.of(answer);
@@ -42,7 +53,7 @@ public sealed interface ColumnQuestion<A> extends Question<A> {
 
         @Override
         public Map<String, Set<FieldType>> answer(ShardContent copy, Means means) {
-            return copy.fields(measurement);
+            return choice.applyTo(copy.fields(measurement));
         }
 
         @Override
@@ -51,11 +62,11 @@ public sealed interface ColumnQuestion<A> extends Question<A> {
         }
     }
 
-    /** The fields and the tags of a measurement, for a statement that names all columns. */
-    record Columns(SeriesPredicate.MeasurementIs series)
+    /** The fields and the tags of a measurement, for a statement that names all tags. */
+    record Columns(SeriesPredicate.MeasurementIs series, FieldChoice choice)
             implements ColumnQuestion<MeasurementColumns> {
-        public Columns(String measurement) {
-            this(new SeriesPredicate.MeasurementIs(measurement));
+        public Columns(String measurement, FieldChoice choice) {
+            this(new SeriesPredicate.MeasurementIs(measurement), choice);
         }
 
         @Override
@@ -81,7 +92,8 @@ public sealed interface ColumnQuestion<A> extends Question<A> {
 
         @Override
         public MeasurementColumns answer(ShardContent copy, Means means) {
-            return MeasurementColumns.of(copy.fields(measurement()), copy.tagKeys(series));
+            return MeasurementColumns.of(
+                    choice.applyTo(copy.fields(measurement())), copy.tagKeys(series));
         }
 
         @Override
@@ -118,10 +130,18 @@ public sealed interface ColumnQuestion<A> extends Question<A> {
      * @param scan that of the totals, made once for all shards
      */
     record Planned(
-            String measurement, TotalsQuestion totals, ShardContent.Scan scan, Allowance allowance)
+            String measurement,
+            FieldChoice choice,
+            TotalsQuestion totals,
+            ShardContent.Scan scan,
+            Allowance allowance)
             implements ColumnQuestion<PlannedTotals> {
-        public Planned(String measurement, TotalsQuestion totals, Allowance allowance) {
-            this(measurement, totals, totals.scan(), allowance);
+        public Planned(
+                String measurement,
+                FieldChoice choice,
+                TotalsQuestion totals,
+                Allowance allowance) {
+            this(measurement, choice, totals, totals.scan(), allowance);
         }
 
         @Override
@@ -137,7 +157,7 @@ public sealed interface ColumnQuestion<A> extends Question<A> {
         @Override
         public PlannedTotals answer(ShardContent copy, Means means) {
             return new PlannedTotals(
-                    measurement.isEmpty() ? Map.of() : copy.fields(measurement),
+                    measurement.isEmpty() ? Map.of() : choice.applyTo(copy.fields(measurement)),
                     ShortReads.totals(copy, this, means));
         }
 
@@ -148,7 +168,7 @@ public sealed interface ColumnQuestion<A> extends Question<A> {
 
         @Override
         public Planned within(long bytesMax) {
-            return new Planned(measurement, totals.within(bytesMax), scan, allowance);
+            return new Planned(measurement, choice, totals.within(bytesMax), scan, allowance);
         }
     }
 
@@ -166,14 +186,14 @@ public sealed interface ColumnQuestion<A> extends Question<A> {
      */
     record PlannedScan(Columns names, boolean tags, ShardContent.Scan scan, Allowance allowance)
             implements ColumnQuestion<PlannedRows> {
-        public PlannedScan(
-                String measurement, boolean tags, ShardContent.Scan scan, Allowance allowance) {
-            this(new Columns(measurement), tags, scan, allowance);
-        }
-
         @Override
         public String measurement() {
             return names.measurement();
+        }
+
+        @Override
+        public FieldChoice choice() {
+            return names.choice();
         }
 
         @Override
@@ -191,7 +211,7 @@ public sealed interface ColumnQuestion<A> extends Question<A> {
             return new PlannedRows(
                     tags
                             ? names.answer(copy, means)
-                            : MeasurementColumns.of(copy.fields(measurement())),
+                            : MeasurementColumns.of(choice().applyTo(copy.fields(measurement()))),
                     ShortReads.rows(copy, scan, allowance, means));
         }
 

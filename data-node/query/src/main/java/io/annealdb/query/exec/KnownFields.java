@@ -21,7 +21,9 @@ final class KnownFields {
     private static final int NAME_BYTES = 128;
     private static final int MEASUREMENT_BYTES = 512;
 
-    private final Cache<String, OfMeasurement> measurements;
+    private record Key(String measurement, FieldChoice.Terms choice) {}
+
+    private final Cache<Key, OfMeasurement> measurements;
 
     /**
      * By identity: the kept copy that a map of an answer was last found equal to. The shards of a
@@ -35,26 +37,27 @@ final class KnownFields {
                 CacheBuilder.newBuilder()
                         .concurrencyLevel(1) // else one measurement has a quarter of the room
                         .maximumWeight(bytesMax)
-                        .weigher((String name, OfMeasurement known) -> known.bytes())
+                        .weigher((Key _, OfMeasurement known) -> known.bytes())
                         .build();
     }
 
     /** What is noted in the result is kept from {@link OfMeasurement#keep} on. */
-    OfMeasurement of(String measurement) {
-        OfMeasurement known = measurements.getIfPresent(measurement);
-        return known == null ? new OfMeasurement(measurement) : known;
+    OfMeasurement of(String measurement, FieldChoice choice) {
+        Key key = new Key(measurement, choice.terms());
+        OfMeasurement known = measurements.getIfPresent(key);
+        return known == null ? new OfMeasurement(key) : known;
     }
 
     final class OfMeasurement {
-        private final String name;
+        private final Key key;
         private final ByShard<Map<String, Set<FieldType>>> fields =
                 new ByShard<>(Map::copyOf, Map::size);
         private final ByShard<SortedSet<String>> tags =
                 new ByShard<>(UnaryOperator.identity(), Set::size);
         private int keptBytes;
 
-        private OfMeasurement(String name) {
-            this.name = name;
+        private OfMeasurement(Key key) {
+            this.key = key;
         }
 
         synchronized Optional<Map<String, Set<FieldType>>> fields(long shard) {
@@ -71,15 +74,14 @@ final class KnownFields {
         /**
          * Remembers what an answer says of fields and tags; its map of fields must never change.
          *
-         * @return the same answer with those that are kept, which compare by identity
+         * @param withTags whether the shard was asked for them
+         * @return the equal ones that are kept, which compare by identity
          */
-        synchronized <A> A note(long shard, ColumnQuestion<A> question, A answer) {
-            ColumnQuestion.MeasurementColumns now = question.columns(answer);
-            return question.withColumns(
-                    answer,
-                    new ColumnQuestion.MeasurementColumns(
-                            noteFields(shard, now.fields()),
-                            question.tags() ? tags.put(shard, now.tags()) : now.tags()));
+        synchronized ColumnQuestion.MeasurementColumns note(
+                long shard, ColumnQuestion.MeasurementColumns answer, boolean withTags) {
+            return new ColumnQuestion.MeasurementColumns(
+                    noteFields(shard, answer.fields()),
+                    withTags ? tags.put(shard, answer.tags()) : answer.tags());
         }
 
         private Map<String, Set<FieldType>> noteFields(
@@ -95,7 +97,7 @@ final class KnownFields {
         /** Has it weighed again, if its size has changed. */
         void keep() {
             if (hasResized()) {
-                measurements.put(name, this);
+                measurements.put(key, this);
             }
         }
 
@@ -105,8 +107,13 @@ final class KnownFields {
             return keptBytes != before;
         }
 
+        /** 0 while it is empty: it is not kept then. */
         private synchronized int bytes() {
-            return Ints.saturatedCast(MEASUREMENT_BYTES + fields.bytes() + tags.bytes());
+            if (fields.shards.isEmpty()) {
+                return 0;
+            }
+            long ofKey = MEASUREMENT_BYTES + key.choice.heapBytes();
+            return Ints.saturatedCast(ofKey + fields.bytes() + tags.bytes());
         }
     }
 

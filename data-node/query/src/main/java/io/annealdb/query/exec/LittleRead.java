@@ -16,6 +16,7 @@ record LittleRead<A>(
         BiConsumer<ShardSource, A> each) {
     /** Without any columns. */
     Inquiry<A> alone() {
-        return new Inquiry<>(shards, form.with("", false, new Allowance(bytesMax)), each);
+        return new Inquiry<>(
+                shards, form.with(ColumnQuestion.Fields.NONE, new Allowance(bytesMax)), each);
     }
 }

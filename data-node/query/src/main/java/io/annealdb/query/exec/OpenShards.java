@@ -203,13 +203,14 @@ public final class OpenShards implements AutoCloseable {
     public void columns(
             List<ShardSource> shards,
             String measurement,
+            FieldChoice choice,
             boolean withTags,
             Consumer<ColumnQuestion.MeasurementColumns> each) {
         context.checkCancelled();
         ColumnQuestion<?> question =
                 withTags
-                        ? new ColumnQuestion.Columns(measurement)
-                        : new ColumnQuestion.Fields(measurement);
+                        ? new ColumnQuestion.Columns(measurement, choice)
+                        : new ColumnQuestion.Fields(measurement, choice);
         assumptions.columns(shards, question, untilCancelled(each));
     }
 

@@ -14,10 +14,9 @@ public sealed interface ShortRead<A> {
     int SHARDS_MAX = 4_096;
 
     /**
-     * @param measurement whose fields are wanted; "" for none
-     * @param tags whether its tags are wanted too; the question says whether it has them
+     * @param columns that are wanted too; the result says whether it has their tags
      */
-    ColumnQuestion<A> with(String measurement, boolean tags, Allowance allowance);
+    ColumnQuestion<A> with(ColumnQuestion<?> columns, Allowance allowance);
 
     /** What an answer takes of the heap, about. */
     long heapBytes(A answer);
@@ -31,8 +30,9 @@ public sealed interface ShortRead<A> {
     /** For what rows come to. */
     record OfTotals(TotalsQuestion totals) implements ShortRead<ColumnQuestion.PlannedTotals> {
         @Override
-        public ColumnQuestion.Planned with(String measurement, boolean tags, Allowance allowance) {
-            return new ColumnQuestion.Planned(measurement, totals, allowance);
+        public ColumnQuestion.Planned with(ColumnQuestion<?> columns, Allowance allowance) {
+            return new ColumnQuestion.Planned(
+                    columns.measurement(), columns.choice(), totals, allowance);
         }
 
         @Override
@@ -75,10 +75,13 @@ public sealed interface ShortRead<A> {
     record OfRows(ShardContent.Scan scan, boolean acrossShards)
             implements ShortRead<ColumnQuestion.PlannedRows> {
         @Override
-        public ColumnQuestion.PlannedScan with(
-                String measurement, boolean tags, Allowance allowance) {
+        public ColumnQuestion.PlannedScan with(ColumnQuestion<?> columns, Allowance allowance) {
             ShardContent.Scan asked = acrossShards ? scan.limitedAcrossShards() : scan;
-            return new ColumnQuestion.PlannedScan(measurement, tags, asked, allowance);
+            return new ColumnQuestion.PlannedScan(
+                    new ColumnQuestion.Columns(columns.measurement(), columns.choice()),
+                    columns.tags(),
+                    asked,
+                    allowance);
         }
 
         @Override

@@ -59,11 +59,13 @@ public record FoundMeasurement(
             OpenShards open,
             List<ShardSource> shards,
             List<Map<String, Set<FieldType>>> held) {
-        Map<String, Set<FieldType>> types = held.get(0);
+        Map<String, Set<FieldType>> types = held.size() == 1 ? held.get(0) : new HashMap<>();
         Set<String> hidden = new HashSet<>();
         for (Map<String, Set<FieldType>> ofShard : held) {
             addMixed(ofShard, hidden);
-            types = FieldType.union(types, ofShard);
+            if (ofShard != types) {
+                FieldType.addAll(types, ofShard);
+            }
         }
         Map<String, FieldType> fields = new HashMap<>();
         types.forEach((field, all) -> fields.put(field, first(all)));

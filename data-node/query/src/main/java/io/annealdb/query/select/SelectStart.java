@@ -11,6 +11,7 @@ import io.annealdb.query.ast.Expr;
 import io.annealdb.query.ast.SelectStatement;
 import io.annealdb.query.ast.Source;
 import io.annealdb.query.exec.Assumptions;
+import io.annealdb.query.exec.FieldChoice;
 import io.annealdb.query.exec.Inquiry;
 import io.annealdb.query.exec.OpenShards;
 import io.annealdb.query.exec.OutdatedPlanException;
@@ -28,7 +29,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Supplier;
@@ -202,7 +202,7 @@ public final class SelectStart {
     private SelectPlan plan(SelectStatement statement) {
         CompiledSelect select = SelectCompiler.compile(statement, context.now());
         requireDatabases(statement);
-        SelectPlan plan = plan(statement, select, select);
+        SelectPlan plan = plan(statement, select, select, new NamedFields(statement));
         plan.prepareSubqueries(List.of());
         return plan;
     }
@@ -211,7 +211,10 @@ public final class SelectStart {
      * @param outermost the statement itself, unless it is a subquery
      */
     private SelectPlan plan(
-            SelectStatement statement, CompiledSelect select, CompiledSelect outermost) {
+            SelectStatement statement,
+            CompiledSelect select,
+            CompiledSelect outermost,
+            NamedFields named) {
         // Totals do not say whether tags have changed.
         boolean withTags =
                 !(assumptions.areAllowed() && select.aggregates()) && namesAll(statement, select);
@@ -230,7 +233,8 @@ public final class SelectStart {
                     listed.get().of(measurement).ifPresent(found::add);
                 } else {
                     List<ShardSource> held = noTime ? List.of() : shards.of(measurement);
-                    found.addAll(stored(measurement, held, shards, tags));
+                    found.addAll(
+                            stored(measurement, named.choiceOf(statement), held, shards, tags));
                 }
             } else {
                 SelectStatement inner = ((Source.Subquery) source).select();
@@ -239,7 +243,8 @@ public final class SelectStart {
                                 inner,
                                 SelectCompiler.compileWithin(
                                         inner, context.now(), select, outermost),
-                                outermost);
+                                outermost,
+                                named);
                 SubquerySource subquery = new SubquerySource(plan, context);
                 subqueries.add(subquery);
                 found.addAll(subquery.found());
@@ -302,6 +307,7 @@ public final class SelectStart {
      */
     private List<FoundMeasurement> stored(
             Source.Measurement source,
+            FieldChoice choice,
             List<ShardSource> shards,
             OpenShards open,
             SortedSet<String> tags) {
@@ -310,22 +316,9 @@ public final class SelectStart {
                     new SeriesPredicate.MeasurementMatches(GoRegex.compile(source.regex()));
             return new MatchingMeasurements(open, shards, matching).find(context);
         }
-        List<Map<String, Set<FieldType>>> held = new ArrayList<>(1);
-        open.columns(
-                shards,
-                source.name(),
-                tags != null,
-                columns -> {
-                    Map<String, Set<FieldType>> fields = columns.fields();
-                    if (!fields.isEmpty() && !fields.equals(Iterables.getLast(held, null))) {
-                        held.add(fields);
-                    }
-                    if (tags != null) {
-                        tags.addAll(columns.tags());
-                    }
-                });
-        return held.isEmpty()
-                ? List.of()
-                : List.of(FoundMeasurement.stored(source.name(), open, shards, held));
+        return new SingleMeasurement(open, shards, source.name())
+                .find(choice, tags)
+                .map(List::of)
+                .orElse(List.of());
     }
 }

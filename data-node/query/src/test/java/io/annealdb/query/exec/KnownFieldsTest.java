@@ -23,10 +23,19 @@ class KnownFieldsTest {
         return fields;
     }
 
+    private KnownFields.OfMeasurement of(String measurement) {
+        return known.of(measurement, FieldChoice.ALL);
+    }
+
+    private static Map<String, Set<FieldType>> note(
+            KnownFields.OfMeasurement in, long shard, Map<String, Set<FieldType>> fields) {
+        return in.note(shard, ColumnQuestion.MeasurementColumns.of(fields), false).fields();
+    }
+
     private void note(String measurement, int shards, int fields) {
-        KnownFields.OfMeasurement noted = known.of(measurement);
+        KnownFields.OfMeasurement noted = of(measurement);
         for (int shard = 1; shard <= shards; shard++) {
-            noted.note(shard, new ColumnQuestion.Fields(measurement), fields(fields));
+            note(noted, shard, fields(fields));
         }
         noted.keep();
     }
@@ -36,7 +45,7 @@ class KnownFieldsTest {
         for (int measurement = 0; measurement < 50; measurement++) {
             note("m" + measurement, 156, 50);
         }
-        assertThat(known.of("m0").fields(FIRST)).contains(fields(50));
+        assertThat(of("m0").fields(FIRST)).contains(fields(50));
     }
 
     @Test
@@ -51,16 +60,15 @@ class KnownFieldsTest {
                         return plain.entrySet();
                     }
                 };
-        ColumnQuestion.Fields question = new ColumnQuestion.Fields("m");
-        KnownFields.OfMeasurement noted = known.of("m");
-        List.of(1, 2).forEach(shard -> noted.note(shard, question, counting));
+        KnownFields.OfMeasurement noted = of("m");
+        List.of(1, 2).forEach(shard -> note(noted, shard, counting));
         reads[0] = 0;
 
-        List.of(1, 2).forEach(shard -> noted.note(shard, question, counting));
+        List.of(1, 2).forEach(shard -> note(noted, shard, counting));
         assertThat(reads[0]).isZero();
 
-        assertThat(noted.note(1, question, fields(51))).hasSize(51);
-        assertThat(noted.note(1, question, counting)).isEqualTo(plain);
+        assertThat(note(noted, 1, fields(51))).hasSize(51);
+        assertThat(note(noted, 1, counting)).isEqualTo(plain);
         assertThat(noted.fields(1)).contains(plain);
     }
 
@@ -69,8 +77,8 @@ class KnownFieldsTest {
         for (int measurement = 0; measurement < 100; measurement++) {
             note("m" + measurement, 156, 50);
         }
-        assertThat(known.of("m0").fields(FIRST)).isEmpty();
-        assertThat(known.of("m99").fields(FIRST)).isPresent();
+        assertThat(of("m0").fields(FIRST)).isEmpty();
+        assertThat(of("m99").fields(FIRST)).isPresent();
     }
 
     @Test
@@ -79,7 +87,7 @@ class KnownFieldsTest {
         for (int fields = 1; fields <= 300; fields++) {
             note("growing", 1, fields);
         }
-        assertThat(known.of("growing").fields(FIRST)).contains(fields(300));
-        assertThat(known.of("other").fields(FIRST)).isPresent();
+        assertThat(of("growing").fields(FIRST)).contains(fields(300));
+        assertThat(of("other").fields(FIRST)).isPresent();
     }
 }

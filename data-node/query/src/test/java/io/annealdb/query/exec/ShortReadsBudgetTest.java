@@ -86,7 +86,7 @@ class ShortReadsBudgetTest {
         TotalsQuestion question = new TotalsQuestion(ALL, what);
         return ShortReads.totals(
                         shard,
-                        new ColumnQuestion.Planned("", question, allowance),
+                        new ColumnQuestion.Planned("", FieldChoice.ALL, question, allowance),
                         Question.Means.ALONE)
                 .isPresent();
     }

@@ -6,6 +6,7 @@ import io.annealdb.points.SeriesPredicate;
 import io.annealdb.storage.shard.read.LocalView;
 import io.annealdb.storage.shard.state.Majority;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
@@ -22,6 +23,9 @@ final class MergedFields {
 
     /** By name: the union so far; null before the first shard. */
     private final List<Map<String, Set<FieldType>>> union;
+
+    /** By name: whether the union is a copy, which is added to in place. */
+    private final BitSet copied = new BitSet();
 
     /** By name: the fields that were added last. */
     private final Object[] last;
@@ -65,7 +69,7 @@ final class MergedFields {
         if (fields.isEmpty() || fields == last[at]) {
             return true;
         }
-        return known != null && FieldType.union(known, fields).equals(known);
+        return known != null && FieldType.covers(known, fields);
     }
 
     private void addVisible(LocalView shard, List<Integer> asked) {
@@ -84,9 +88,17 @@ final class MergedFields {
 
     private void add(int at, Map<String, Set<FieldType>> fields) {
         Map<String, Set<FieldType>> before = union.get(at);
-        if (before == null || fields != last[at] && !fields.isEmpty()) {
-            last[at] = fields;
-            union.set(at, before == null ? fields : FieldType.union(before, fields));
+        if (before != null && (fields == last[at] || fields.isEmpty())) {
+            return;
+        }
+        last[at] = fields;
+        if (before == null) {
+            union.set(at, fields);
+        } else if (copied.get(at)) {
+            FieldType.addAll(before, fields);
+        } else {
+            union.set(at, FieldType.union(before, fields));
+            copied.set(at, union.get(at) != before);
         }
     }
 

@@ -77,7 +77,7 @@ final class PeerQuestions {
                             columns(shard, planned, asItIs), Optional.empty());
         }
         if (question instanceof ColumnQuestion.Columns columns) {
-            return (A) columns(shard, columns.measurement(), asItIs);
+            return (A) columns(shard, columns, asItIs);
         }
         if (question instanceof NameQuestion.SeriesCount count) {
             return (A) count(shard, count, asItIs);
@@ -97,16 +97,21 @@ final class PeerQuestions {
         return QuestionMessages.decodeAnswer(question, List.of(reply));
     }
 
+    /** In the two questions that peers of all releases know. */
     private ColumnQuestion.MeasurementColumns columns(
-            ShardId shard, ColumnQuestion<?> planned, boolean asItIs) {
-        String measurement = planned.measurement();
-        if (planned.tags()) {
-            return columns(shard, measurement, asItIs);
+            ShardId shard, ColumnQuestion<?> question, boolean asItIs) {
+        String measurement = question.measurement();
+        if (measurement.isEmpty()) {
+            return ColumnQuestion.MeasurementColumns.of(Map.of());
         }
+        Map<String, Set<FieldType>> held =
+                ask(shard, new ColumnQuestion.Fields(measurement, question.choice()), asItIs);
+        if (!question.tags()) {
+            return ColumnQuestion.MeasurementColumns.of(held);
+        }
+        SeriesPredicate series = new SeriesPredicate.MeasurementIs(measurement);
         return ColumnQuestion.MeasurementColumns.of(
-                measurement.isEmpty()
-                        ? Map.of()
-                        : ask(shard, new ColumnQuestion.Fields(measurement), asItIs));
+                held, ask(shard, new NameQuestion.TagKeys(series), asItIs));
     }
 
     /** A peer of an earlier release does not know the question: its rows tell the names. */
@@ -133,15 +138,6 @@ final class PeerQuestions {
                                 },
                                 question.minTime(),
                                 question.maxTime()));
-    }
-
-    /** In the two questions that peers of all releases know. */
-    private ColumnQuestion.MeasurementColumns columns(
-            ShardId shard, String measurement, boolean asItIs) {
-        SeriesPredicate series = new SeriesPredicate.MeasurementIs(measurement);
-        return ColumnQuestion.MeasurementColumns.of(
-                ask(shard, new ColumnQuestion.Fields(measurement), asItIs),
-                ask(shard, new NameQuestion.TagKeys(series), asItIs));
     }
 
     /** A peer of an earlier release does not know the question: it is asked for one by one. */
@@ -213,7 +209,7 @@ final class PeerQuestions {
 
     /** Has a connection for short calls at hand: opens one, or keeps one from going idle. */
     void keepConnected() {
-        send(List.of(), new ColumnQuestion.Fields(""))
+        send(List.of(), ColumnQuestion.Fields.NONE)
                 .ifPresent(sent -> {
                     try (sent) {
                         sent.receive(new OneAnswer<>());

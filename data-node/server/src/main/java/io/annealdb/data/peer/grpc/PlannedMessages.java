@@ -46,6 +46,7 @@ final class PlannedMessages {
         PlannedRequest.Builder out =
                 PlannedRequest.newBuilder()
                         .setMeasurement(question.measurement())
+                        .setChoice(FieldChoiceMessages.encode(question.choice()))
                         .setRead(encode(question.allowance()));
         TotalsRequest totals = ReadMessages.encode(shards.get(0), question.totals(), false);
         return question.totals().what().isKnownToAllReleases()
@@ -59,6 +60,7 @@ final class PlannedMessages {
                 request.hasExtendedTotals() ? request.getExtendedTotals() : request.getTotals();
         return new ColumnQuestion.Planned(
                 request.getMeasurement(),
+                FieldChoiceMessages.decode(request.getChoice()),
                 ReadMessages.decode(totals),
                 request.hasRead() ? allowance(request.getRead()) : new Allowance());
     }

@@ -26,6 +26,7 @@ final class PlannedScanMessages {
         } else {
             out.setFieldsOf(question.measurement());
         }
+        out.setChoice(FieldChoiceMessages.encode(question.choice()));
         out.setFewRows(ReadMessages.encode(new ShardId(1), question.scan(), false));
         out.setRead(PlannedMessages.encode(question.allowance()));
     }
@@ -33,7 +34,9 @@ final class PlannedScanMessages {
     static ColumnQuestion.PlannedScan decode(NamesRequest request) {
         boolean tags = request.hasColumnsOf();
         return new ColumnQuestion.PlannedScan(
-                tags ? request.getColumnsOf() : request.getFieldsOf(),
+                new ColumnQuestion.Columns(
+                        tags ? request.getColumnsOf() : request.getFieldsOf(),
+                        FieldChoiceMessages.decode(request.getChoice())),
                 tags,
                 ReadMessages.decode(request.getFewRows()),
                 request.hasRead() ? PlannedMessages.allowance(request.getRead()) : new Allowance());

@@ -111,8 +111,14 @@ final class QuestionMessages {
                             ColumnQuestion.Fields.class,
                             QuestionCase.FIELDS_OF,
                             false,
-                            (question, out) -> out.setFieldsOf(question.measurement()),
-                            request -> new ColumnQuestion.Fields(request.getFieldsOf()),
+                            (question, out) ->
+                                    out.setFieldsOf(question.measurement())
+                                            .setChoice(
+                                                    FieldChoiceMessages.encode(question.choice())),
+                            request ->
+                                    new ColumnQuestion.Fields(
+                                            request.getFieldsOf(),
+                                            FieldChoiceMessages.decode(request.getChoice())),
                             (fields, out) -> out.addAllFields(ColumnNameMessages.encode(fields)),
                             (question, parts) ->
                                     ColumnNameMessages.decode(parts.get(0).getFieldsList())),
@@ -120,8 +126,14 @@ final class QuestionMessages {
                             ColumnQuestion.Columns.class,
                             QuestionCase.COLUMNS_OF,
                             false,
-                            (question, out) -> out.setColumnsOf(question.measurement()),
-                            request -> new ColumnQuestion.Columns(request.getColumnsOf()),
+                            (question, out) ->
+                                    out.setColumnsOf(question.measurement())
+                                            .setChoice(
+                                                    FieldChoiceMessages.encode(question.choice())),
+                            request ->
+                                    new ColumnQuestion.Columns(
+                                            request.getColumnsOf(),
+                                            FieldChoiceMessages.decode(request.getChoice())),
                             QuestionMessages::encodeColumns,
                             (question, parts) -> columns(parts.get(0))),
                     new Form<ColumnQuestion.PlannedScan, ColumnQuestion.PlannedRows>(

@@ -15,6 +15,7 @@ import io.annealdb.proto.PlannedRequest;
 import io.annealdb.proto.ShardNames;
 import io.annealdb.proto.ShardTotals;
 import io.annealdb.query.exec.ColumnQuestion;
+import io.annealdb.query.exec.FieldChoice;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -109,7 +110,7 @@ class FieldsTravelOnceTest {
     /** Asks for the columns of all shards, and returns the bytes of the names in the reply. */
     private static int columnBytes(ShardAnswers peer, ReceivedFields known, boolean takesNumbers) {
         NamesCall<ColumnQuestion.MeasurementColumns> call =
-                new NamesCall<>(SHARDS, new ColumnQuestion.Columns("m"), known);
+                new NamesCall<>(SHARDS, new ColumnQuestion.Columns("m", FieldChoice.ALL), known);
         NamesOfShardsRequest request =
                 takesNumbers ? call.request() : call.request().toBuilder().clearKnown().build();
         List<ShardNames> reply = peer.names(request, () -> {}).toList();

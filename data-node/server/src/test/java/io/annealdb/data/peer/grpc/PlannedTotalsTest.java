@@ -21,6 +21,7 @@ import io.annealdb.proto.ShardTotals;
 import io.annealdb.query.exec.Aggregation;
 import io.annealdb.query.exec.Allowance;
 import io.annealdb.query.exec.ColumnQuestion;
+import io.annealdb.query.exec.FieldChoice;
 import io.annealdb.query.exec.GroupTotals;
 import io.annealdb.query.exec.PointBudget;
 import io.annealdb.query.exec.RowFilter;
@@ -62,7 +63,10 @@ class PlannedTotalsTest {
 
     static final ColumnQuestion.Planned QUESTION =
             new ColumnQuestion.Planned(
-                    "m", new TotalsQuestion(new SeriesPredicate.Every(), SUM), new Allowance());
+                    "m",
+                    FieldChoice.of(Set.of("v"), List.of()),
+                    new TotalsQuestion(new SeriesPredicate.Every(), SUM),
+                    new Allowance());
 
     private static GroupTotals totals() {
         GroupTotals totals = new GroupTotals(SUM, bytes -> {});
@@ -178,7 +182,7 @@ class PlannedTotalsTest {
     void totalsWithoutAGroupBringTheNumberOfTheirRows() {
         TotalsQuestion counting = new PointBudget(100).counting(QUESTION.totals());
         ColumnQuestion.Planned question =
-                new ColumnQuestion.Planned("m", counting, new Allowance());
+                new ColumnQuestion.Planned("m", FieldChoice.ALL, counting, new Allowance());
         GroupTotals none = GroupTotals.decode(counting.what(), new byte[] {42, 0});
 
         ShardTotals sent =
@@ -204,6 +208,7 @@ class PlannedTotalsTest {
         ColumnQuestion.Planned question =
                 new ColumnQuestion.Planned(
                         "m",
+                        FieldChoice.ALL,
                         new TotalsQuestion(new SeriesPredicate.Every(), withTag),
                         new Allowance());
         DataNodeGrpc.DataNodeImplBase ignoring =

@@ -13,10 +13,12 @@ import io.annealdb.points.SeriesSketch;
 import io.annealdb.points.ShardContent;
 import io.annealdb.points.ShardId;
 import io.annealdb.points.TagValue;
+import io.annealdb.points.regex.TextPattern;
 import io.annealdb.proto.NamesReply;
 import io.annealdb.proto.NamesRequest;
 import io.annealdb.query.exec.Allowance;
 import io.annealdb.query.exec.ColumnQuestion;
+import io.annealdb.query.exec.FieldChoice;
 import io.annealdb.query.exec.FirstGroups;
 import io.annealdb.query.exec.NameQuestion;
 import io.annealdb.query.exec.Question;
@@ -34,6 +36,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whatever a shard can be asked for can be asked of another node. */
 class QuestionMessagesTest {
+    private static final FieldChoice CHOICE =
+            FieldChoice.of(Set.of("v"), List.of(TextPattern.compile("^w")));
     private static final SeriesPredicate SOME = new SeriesPredicate.TagIs("h", "a");
     private static final TagValue VALUE = new TagValue("cpu", "h", "a");
     private static final SeriesKey KEY = SeriesKey.ofCanonical("cpu,h=a");
@@ -122,10 +126,10 @@ class QuestionMessagesTest {
                 new NameQuestion.SeriesCounts(SOME, later),
                 new TreeMap<>(Map.of("cpu", 3L, "m", 1L)));
         travels(
-                new ColumnQuestion.Fields("cpu"),
+                new ColumnQuestion.Fields("cpu", CHOICE),
                 Map.of("v", Set.of(FieldType.FLOAT, FieldType.INTEGER)));
         travels(
-                new ColumnQuestion.Columns("cpu"),
+                new ColumnQuestion.Columns("cpu", CHOICE),
                 new ColumnQuestion.MeasurementColumns(
                         Map.of("v", Set.of(FieldType.FLOAT)), new TreeSet<>(Set.of("h", "r"))));
         travels(
@@ -158,7 +162,7 @@ class QuestionMessagesTest {
 
     private static ColumnQuestion.PlannedScan plannedScan(boolean tags) {
         return new ColumnQuestion.PlannedScan(
-                "cpu",
+                new ColumnQuestion.Columns("cpu", CHOICE),
                 tags,
                 new ShardContent.Scan(SOME, List.of("v"), 0, 9, true),
                 new Allowance(3, 4, 5));

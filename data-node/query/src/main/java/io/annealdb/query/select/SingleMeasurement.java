@@ -1,0 +1,83 @@
+package io.annealdb.query.select;
+
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Maps;
+import io.annealdb.points.FieldType;
+import io.annealdb.points.SeriesPredicate;
+import io.annealdb.query.exec.FieldChoice;
+import io.annealdb.query.exec.NameQuestion;
+import io.annealdb.query.exec.OpenShards;
+import io.annealdb.query.exec.ShardSource;
+import io.annealdb.query.rows.FoundMeasurement;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+
+/** Finds the fields of the measurement that is the only source of a statement. */
+record SingleMeasurement(OpenShards open, List<ShardSource> shards, String name) {
+    /** From so many shards on, nodes merge the fields of a measurement that has many. */
+    private static final int MERGED_SHARDS_MIN = 16;
+
+    /**
+     * Empty if no shard has it.
+     *
+     * @param tags takes those of the measurement; null if they are not needed, or asked for later
+     */
+    Optional<FoundMeasurement> find(FieldChoice choice, SortedSet<String> tags) {
+        boolean mayMerge = choice == FieldChoice.ALL && shards.size() >= MERGED_SHARDS_MIN;
+        FieldChoice asked = mayMerge ? FieldChoice.none() : choice;
+        List<Map<String, Set<FieldType>>> held = byShard(asked, tags);
+        if (mayMerge && Iterables.any(held, asked::leftOutOf)) {
+            held = merged();
+        }
+        return held.isEmpty()
+                ? Optional.empty()
+                : Optional.of(FoundMeasurement.stored(name, open, shards, held));
+    }
+
+    private List<Map<String, Set<FieldType>>> byShard(FieldChoice choice, SortedSet<String> tags) {
+        List<Map<String, Set<FieldType>>> held = new ArrayList<>(1);
+        open.columns(
+                shards,
+                name,
+                choice,
+                tags != null,
+                columns -> {
+                    Map<String, Set<FieldType>> fields = columns.fields();
+                    if (!fields.isEmpty() && !fields.equals(Iterables.getLast(held, null))) {
+                        held.add(fields);
+                    }
+                    if (tags != null) {
+                        tags.addAll(columns.tags());
+                    }
+                });
+        return held;
+    }
+
+    /**
+     * Fields of one type together, and the others shard by shard: these are read differently in one
+     * shard than in several.
+     */
+    private List<Map<String, Set<FieldType>>> merged() {
+        Map<String, Set<FieldType>> union = new HashMap<>();
+        open.askMerged(
+                shards,
+                new NameQuestion.FieldsByMeasurement(new SeriesPredicate.MeasurementIs(name)),
+                some -> FieldType.addAll(union, some.getOrDefault(name, Map.of())));
+        Set<String> mixed = Set.copyOf(Maps.filterValues(union, of -> of.size() > 1).keySet());
+        union.keySet().removeAll(mixed);
+        List<Map<String, Set<FieldType>>> held = new ArrayList<>(List.of(union));
+        if (!mixed.isEmpty()) {
+            for (Map<String, Set<FieldType>> some :
+                    byShard(FieldChoice.of(mixed, List.of()), null)) {
+                held.add(Map.copyOf(Maps.filterKeys(some, mixed::contains)));
+            }
+        }
+        held.removeIf(Map::isEmpty);
+        return held;
+    }
+}

@@ -1,0 +1,120 @@
+package io.annealdb.query;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Each metric is a field of one measurement, and each week has some that the one before had not.
+ */
+class ManyFieldsTest {
+    private static final int ROOM = 4 << 20;
+    private static final int WEEKS = 10;
+    private static final int FIELDS = 100;
+
+    private final FakeCluster cluster =
+            new FakeCluster(1_000, 2, 3).create("db").keepingNames(ROOM);
+
+    ManyFieldsTest() {
+        for (int week = 0; week < WEEKS; week++) {
+            for (String host : List.of("a", "b")) {
+                // The last week has few fields.
+                int end = 10 * week + (week == WEEKS - 1 ? 15 : FIELDS);
+                for (int field = 10 * week; field < end; field++) {
+                    cluster.write(
+                            "db",
+                            "m,host=%s f%d=%d %d"
+                                    .formatted(
+                                            host, field, week + field, 1_000 * week + field % 7));
+                }
+            }
+        }
+    }
+
+    static Stream<String> statements() {
+        return Stream.of(
+                "SELECT f95 FROM %s",
+                "SELECT f5, host FROM %s WHERE f12 > 0 GROUP BY *",
+                "SELECT missing FROM %s",
+                "SELECT \"\" FROM %s",
+                "SELECT count(host) FROM %s",
+                "SELECT DISTINCT f95 FROM %s",
+                "SELECT count(DISTINCT f95) FROM %s",
+                "SELECT mean(f95) / max(f150) FROM %s GROUP BY host",
+                "SELECT last(f150), f143 FROM %s",
+                "SELECT top(f95, f102, 2) FROM %s",
+                "SELECT f95 FROM %s WHERE host = 'a' ORDER BY time DESC LIMIT 2",
+                "SELECT /^f9[56]$/ FROM %s",
+                "SELECT /host/, f3 FROM %s",
+                "SELECT /^$|^f5$/ FROM %s",
+                "SELECT count(/5$/) FROM %s GROUP BY host",
+                "SELECT * FROM %s WHERE host = 'b' LIMIT 2",
+                "SELECT * FROM %s WHERE time < 2000 LIMIT 1",
+                "SELECT last(*) FROM %s GROUP BY *",
+                "SELECT * FROM (SELECT f95, f96 FROM %s) WHERE f96 > 97 AND host = 'a' GROUP BY host",
+                "SELECT max(f95) FROM (SELECT * FROM %s)");
+    }
+
+    /** With a pattern in FROM, shards answer with all their fields. */
+    @ParameterizedTest
+    @MethodSource("statements")
+    void answersAreThoseOfAllFields(String statement) {
+        for (String line :
+                List.of(
+                        "m,host=a f95=7 3",
+                        "m,host=a missing=1,f143=2 8003",
+                        "m,host=b f95=3i 1500",
+                        "m,host=b f96=\"text\" 2500",
+                        "m,host=c host=1 3500",
+                        "m,host=a f95=true 11000")) {
+            cluster.write("db", line);
+            assertThat(answer(statement.formatted("m")))
+                    .as(line)
+                    .isEqualTo(answer(statement.formatted("/^m$/")));
+            assertThat(cluster.allClosed()).isTrue();
+        }
+    }
+
+    private List<Object> answer(String statement) {
+        List<String> notes = new ArrayList<>();
+        return List.of(Answer.of(cluster, statement, Contexts.notifying(notes::add)), notes);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"SELECT max(f95) FROM m", "SELECT /^f95$/ FROM m"})
+    void otherFieldsNeitherTravelNorOutdateAPlan(String statement) {
+        Answer.read(cluster, statement);
+        assertThat(cluster.fieldsAnswered()).isLessThan(2 * FIELDS);
+        cluster.write("db", "m,host=a another=1 1");
+        int before = cluster.roundTrips();
+
+        Answer.read(cluster, statement);
+
+        assertThat(cluster.roundTrips() - before).isEqualTo(1);
+    }
+
+    @Test
+    void aWildcardHasThemMerged() {
+        Answer.read(cluster, "SELECT last(*) FROM m");
+
+        assertThat(cluster.fieldsAnswered()).isLessThan(2 * FIELDS);
+    }
+
+    @Test
+    void shardsOfAnEarlierReleaseDoNotOutdateAPlan() {
+        cluster.ignoreFieldChoices();
+        String first = Answer.once(cluster, "SELECT max(f95) FROM m");
+        int before = cluster.roundTrips();
+
+        assertThat(Answer.once(cluster, "SELECT max(f95) FROM m")).contains("104").isEqualTo(first);
+
+        assertThat(cluster.roundTrips() - before).isEqualTo(1);
+        assertThat(cluster.fieldsAnswered()).isGreaterThan(WEEKS * FIELDS);
+    }
+}

@@ -1,9 +1,12 @@
 package io.annealdb.points;
 
-import java.util.EnumSet;
+import com.google.common.collect.Sets;
+import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * The type of a field's values. The order is the order in which reads choose where a shard holds
@@ -17,6 +20,10 @@ public enum FieldType {
     BOOLEAN(4, "boolean");
 
     private static final FieldType[] BY_CODE = values();
+
+    /** Every set of types, at the offset that has the bits of their codes: fields share these. */
+    private static final List<Set<FieldType>> SETS =
+            IntStream.range(0, 1 << BY_CODE.length).mapToObj(FieldType::setOf).toList();
 
     private final int code;
     private final String influxName;
@@ -81,11 +88,25 @@ public enum FieldType {
     }
 
     private static Set<FieldType> both(Set<FieldType> some, Set<FieldType> others) {
-        if (some.containsAll(others)) {
-            return some;
+        return some == others ? some : SETS.get(bitsOf(some) | bitsOf(others));
+    }
+
+    /** This type and some others, as a set that is shared and cannot be changed. */
+    public Set<FieldType> and(Set<FieldType> others) {
+        return SETS.get(1 << code | bitsOf(others));
+    }
+
+    private static int bitsOf(Set<FieldType> types) {
+        int bits = 0;
+        for (FieldType type : types) {
+            bits |= 1 << type.code;
         }
-        Set<FieldType> both = EnumSet.copyOf(some);
-        both.addAll(others);
-        return both;
+        return bits;
+    }
+
+    private static Set<FieldType> setOf(int bits) {
+        return Arrays.stream(BY_CODE)
+                .filter(type -> (bits >> type.code & 1) != 0)
+                .collect(Sets.toImmutableEnumSet());
     }
 }

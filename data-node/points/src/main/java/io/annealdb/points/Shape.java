@@ -1,5 +1,7 @@
 package io.annealdb.points;
 
+import com.google.common.collect.Interner;
+import com.google.common.collect.Interners;
 import com.google.common.collect.Lists;
 import java.util.Collections;
 import java.util.List;
@@ -33,6 +35,9 @@ public final class Shape {
         }
     }
 
+    /** Files and caches of all weeks have much the same fields. */
+    private static final Interner<Column> SHARED = Interners.newWeakInterner();
+
     private final List<Column> columns;
     private final boolean hasStrings;
     private int hash; // 0 until it is asked for
@@ -55,10 +60,11 @@ public final class Shape {
     /**
      * The same out of columns that other shapes have, for shapes that are kept in large numbers.
      *
-     * @param known each under itself; gets those that are new
+     * @param known each under itself; gets those that are new, shared with the whole process
      */
     public Shape sharing(Map<Column, Column> known) {
-        return new Shape(Each.map(columns, column -> known.computeIfAbsent(column, own -> own)));
+        return new Shape(
+                Each.map(columns, column -> known.computeIfAbsent(column, SHARED::intern)));
     }
 
     public List<Column> columns() {

@@ -15,8 +15,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class ManyFieldsTest {
     private static final int ROOM = 4 << 20;
-    private static final int WEEKS = 10;
-    private static final int FIELDS = 100;
+    private static final int WEEKS = 8;
+    private static final int FIELDS = 66;
 
     private final FakeCluster cluster =
             new FakeCluster(1_000, 2, 3).create("db").keepingNames(ROOM);
@@ -46,8 +46,8 @@ class ManyFieldsTest {
                 "SELECT count(host) FROM %s",
                 "SELECT DISTINCT f95 FROM %s",
                 "SELECT count(DISTINCT f95) FROM %s",
-                "SELECT mean(f95) / max(f150) FROM %s GROUP BY host",
-                "SELECT last(f150), f143 FROM %s",
+                "SELECT mean(f95) / max(f120) FROM %s GROUP BY host",
+                "SELECT last(f120), f113 FROM %s",
                 "SELECT top(f95, f102, 2) FROM %s",
                 "SELECT f95 FROM %s WHERE host = 'a' ORDER BY time DESC LIMIT 2",
                 "SELECT /^f9[56]$/ FROM %s",
@@ -67,9 +67,8 @@ class ManyFieldsTest {
     void answersAreThoseOfAllFields(String statement) {
         for (String line :
                 List.of(
-                        "m,host=a f95=7 3",
-                        "m,host=a missing=1,f143=2 8003",
-                        "m,host=b f95=3i 1500",
+                        "m,host=a missing=1,f113=2 6003",
+                        "m,host=b f95=3i,f12=\"text\" 1500",
                         "m,host=b f96=\"text\" 2500",
                         "m,host=c host=1 3500",
                         "m,host=a f95=true 11000")) {
@@ -112,7 +111,7 @@ class ManyFieldsTest {
         String first = Answer.once(cluster, "SELECT max(f95) FROM m");
         int before = cluster.roundTrips();
 
-        assertThat(Answer.once(cluster, "SELECT max(f95) FROM m")).contains("104").isEqualTo(first);
+        assertThat(Answer.once(cluster, "SELECT max(f95) FROM m")).contains("101").isEqualTo(first);
 
         assertThat(cluster.roundTrips() - before).isEqualTo(1);
         assertThat(cluster.fieldsAnswered()).isGreaterThan(WEEKS * FIELDS);

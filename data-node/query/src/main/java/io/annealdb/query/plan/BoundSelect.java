@@ -139,11 +139,12 @@ public record BoundSelect(
     private static Set<String> shownTags(
             List<SelectStatement.Field> fields, List<String> names, Schema schema) {
         Set<String> tags = new HashSet<>();
+        Set<String> seen = new HashSet<>();
         for (int i = 0; i < names.size(); i++) {
             boolean tag =
                     fields.get(i).expression() instanceof Expr.VarRef ref
                             && (ref.cast() == DataType.TAG || schema.showsTag(ref.name()));
-            if (tag && names.indexOf(names.get(i)) == i) {
+            if (seen.add(names.get(i)) && tag) {
                 tags.add(names.get(i));
             }
         }

@@ -12,7 +12,19 @@ import java.util.function.BiConsumer;
 
 /** The shapes of a block file by their numbers, as its footer lists them. */
 final class FileShapes {
+    /** Of the heap: a shape with its list, and the entry of a field that it adds to its shard. */
+    private static final int SHAPE_BYTES = 96;
+
     private FileShapes() {}
+
+    /** About; without the columns themselves, which files share. */
+    static long heapBytes(Shape[] shapes) {
+        long bytes = 0;
+        for (Shape shape : shapes) {
+            bytes += shape == null ? 0 : SHAPE_BYTES + (long) Integer.BYTES * shape.size();
+        }
+        return bytes;
+    }
 
     /** A number that no block has may have null. */
     static void write(Shape[] shapes, ByteWriter out) {

@@ -40,6 +40,7 @@ final class LazyIndex implements Closeable {
     private final SeriesTableFile tableFile;
     private SeriesNumbering numbering; // null if the tables were read at once
     private Shape[] shapes;
+    private long shapesBytes;
     private int seriesCount; // estimated if the keys are very many
 
     private volatile BlockTable blocks; // null until it is read
@@ -78,6 +79,7 @@ final class LazyIndex implements Closeable {
             blocks = hasManyBlocks() ? pagedBlocks().orElse(null) : null;
         }
         shapes = blocks != null ? blocks.shapes() : FileShapes.of(file.section(Sections.INDEX));
+        shapesBytes = FileShapes.heapBytes(shapes);
     }
 
     BlockTable blocks() {
@@ -137,7 +139,8 @@ final class LazyIndex implements Closeable {
     }
 
     long heapBytes() {
-        return (series == null ? 0 : series.heapBytes())
+        return shapesBytes
+                + (series == null ? 0 : series.heapBytes())
                 + (blocks == null ? 0 : blocks.heapBytes());
     }
 

@@ -20,8 +20,8 @@ final class RowLayouts {
     /** With its entry here, without its columns: rows with optional fields each have their own. */
     private static final int SHAPE_BYTES = 100;
 
-    /** With its name and its entry here. */
-    private static final int COLUMN_BYTES = 120;
+    /** With its name, and its entries here and among those of the process. */
+    private static final int COLUMN_BYTES = 160;
 
     private final Map<Shape, RowLayout> widest = new HashMap<>();
     private final Map<Shape.Column, Shape.Column> columns = new HashMap<>();

@@ -10,13 +10,22 @@ import java.util.function.IntPredicate;
 public final class ShapeFilters {
     private final long[] filters;
 
+    /**
+     * @param shapes null for one that is not in use
+     */
     public ShapeFilters(Shape[] shapes) {
         filters = new long[shapes.length];
         for (int offset = 0; offset < shapes.length; offset++) {
-            for (Shape.Column column : shapes[offset].columns()) {
-                filters[offset] |= bitsOf(column);
-            }
+            filters[offset] = shapes[offset] == null ? 0 : bitsOf(shapes[offset]);
         }
+    }
+
+    private static long bitsOf(Shape shape) {
+        long bits = 0;
+        for (Shape.Column column : shape.columns()) {
+            bits |= bitsOf(column);
+        }
+        return bits;
     }
 
     private static long bitsOf(Shape.Column column) {

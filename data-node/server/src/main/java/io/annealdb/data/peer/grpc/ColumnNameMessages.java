@@ -10,7 +10,6 @@ import io.annealdb.proto.NamesReply;
 import io.annealdb.proto.TagNames;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -88,8 +87,10 @@ final class ColumnNameMessages {
     static Map<String, Set<FieldType>> decode(List<FieldTypes> sent) {
         Map<String, Set<FieldType>> fields = new LinkedHashMap<>();
         for (FieldTypes field : sent) {
-            EnumSet<FieldType> types = EnumSet.noneOf(FieldType.class);
-            field.getTypeCodesList().forEach(code -> types.add(FieldType.ofCode(code)));
+            Set<FieldType> types = Set.of();
+            for (int code : field.getTypeCodesList()) {
+                types = FieldType.ofCode(code).and(types);
+            }
             fields.put(field.getName(), types);
         }
         return fields;

@@ -9,7 +9,6 @@ import io.annealdb.points.Stamp;
 import io.annealdb.storage.FreshOutcome.RefusedRow;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -174,9 +173,7 @@ public final class FieldTypes {
      * @param types null for none
      */
     private static Set<FieldType> with(Set<FieldType> types, FieldType type) {
-        Set<FieldType> more = EnumSet.of(type);
-        more.addAll(types == null ? Set.of() : types);
-        return more;
+        return type.and(types == null ? Set.of() : types);
     }
 
     private Map<String, Set<FieldType>> fields(String measurement) {

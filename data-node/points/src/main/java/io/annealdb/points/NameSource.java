@@ -7,6 +7,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /** The names in one shard, or in several together: of visible points alone. For one thread. */
 public interface NameSource {
@@ -78,8 +79,20 @@ public interface NameSource {
     /**
      * The fields of each measurement in a range, in the shards where it has a series that matches.
      */
+    default SortedMap<String, Map<String, Set<FieldType>>> fieldsByMeasurement(
+            SeriesPredicate predicate, MeasurementRange range) {
+        return fieldsByMeasurement(predicate, range, UnaryOperator.identity());
+    }
+
+    /**
+     * The same for a caller who needs only some fields.
+     *
+     * @param narrow picks them from those of a measurement in one shard
+     */
     SortedMap<String, Map<String, Set<FieldType>>> fieldsByMeasurement(
-            SeriesPredicate predicate, MeasurementRange range);
+            SeriesPredicate predicate,
+            MeasurementRange range,
+            UnaryOperator<Map<String, Set<FieldType>>> narrow);
 
     /**
      * @param fields of one measurement; asked for those in the range alone

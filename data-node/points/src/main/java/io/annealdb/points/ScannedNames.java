@@ -10,6 +10,7 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /**
  * The names of the series that have a point in a range of time, for a copy that cannot tell them
@@ -70,7 +71,10 @@ public record ScannedNames(
 
     @Override
     public SortedMap<String, Map<String, Set<FieldType>>> fieldsByMeasurement(
-            SeriesPredicate predicate, MeasurementRange range) {
-        return NameSource.fieldsOf(measurements(predicate), range, fields.apply(predicate)::get);
+            SeriesPredicate predicate,
+            MeasurementRange range,
+            UnaryOperator<Map<String, Set<FieldType>>> narrow) {
+        Function<String, Map<String, Set<FieldType>>> all = fields.apply(predicate)::get;
+        return NameSource.fieldsOf(measurements(predicate), range, all.andThen(narrow));
     }
 }

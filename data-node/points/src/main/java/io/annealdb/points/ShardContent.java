@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /**
  * What a copy of a shard holds, to be read: of visible points alone, merged by stamp, deletes
@@ -18,8 +19,11 @@ public interface ShardContent extends NameSource {
 
     @Override
     default SortedMap<String, Map<String, Set<FieldType>>> fieldsByMeasurement(
-            SeriesPredicate predicate, MeasurementRange range) {
-        return NameSource.fieldsOf(measurements(predicate, range), range, this::fields);
+            SeriesPredicate predicate,
+            MeasurementRange range,
+            UnaryOperator<Map<String, Set<FieldType>>> narrow) {
+        return NameSource.fieldsOf(
+                measurements(predicate, range), range, name -> narrow.apply(fields(name)));
     }
 
     /** As {@link #namesBetween}, and perhaps those of other series, where that costs less. */

@@ -7,6 +7,7 @@ import io.annealdb.query.exec.ColumnQuestion;
 import io.annealdb.query.exec.HashSlot;
 import io.annealdb.query.exec.Inquiry;
 import io.annealdb.query.exec.KnownNames;
+import io.annealdb.query.exec.NameQuestion;
 import io.annealdb.query.exec.Question;
 import io.annealdb.query.exec.ShardCatalog;
 import io.annealdb.query.exec.ShardSource;
@@ -89,7 +90,7 @@ final class FakeCluster implements ShardCatalog, MetadataCatalog {
     }
 
     private <A> A answer(ShardSource shard, Question<A> question) {
-        A answer = shard.ask(question);
+        A answer = shard.ask(ignoresFieldChoices ? ofAllFields(question) : question);
         if (question instanceof ColumnQuestion<A> asked) {
             if (ignoresFieldChoices) {
                 answer =
@@ -102,6 +103,15 @@ final class FakeCluster implements ShardCatalog, MetadataCatalog {
             fieldsAnswered += asked.columns(answer).fields().size();
         }
         return answer;
+    }
+
+    @SuppressWarnings("unchecked")
+    private static <A> Question<A> ofAllFields(Question<A> question) {
+        Question<A> asked =
+                question instanceof Question.Merged<A> merged ? merged.names() : question;
+        return asked instanceof NameQuestion.FieldsByMeasurement fields
+                ? (Question<A>) new NameQuestion.FieldsByMeasurement(fields.where(), fields.range())
+                : question;
     }
 
     /** From here on its shards answer with all fields, as those of an earlier release. */

@@ -18,10 +18,10 @@ class ManyFieldsTest {
     private static final int WEEKS = 8;
     private static final int FIELDS = 66;
 
-    private final FakeCluster cluster =
-            new FakeCluster(1_000, 2, 3).create("db").keepingNames(ROOM);
+    private final FakeCluster cluster = filled();
 
-    ManyFieldsTest() {
+    private static FakeCluster filled() {
+        FakeCluster cluster = new FakeCluster(1_000, 2, 3).create("db").keepingNames(ROOM);
         for (int week = 0; week < WEEKS; week++) {
             for (String host : List.of("a", "b")) {
                 // The last week has few fields.
@@ -35,6 +35,7 @@ class ManyFieldsTest {
                 }
             }
         }
+        return cluster;
     }
 
     static Stream<String> statements() {
@@ -61,10 +62,12 @@ class ManyFieldsTest {
                 "SELECT max(f95) FROM (SELECT * FROM %s)");
     }
 
-    /** With a pattern in FROM, shards answer with all their fields. */
+    /** Shards of an earlier release give all fields, which a pattern in FROM takes as they are. */
     @ParameterizedTest
     @MethodSource("statements")
     void answersAreThoseOfAllFields(String statement) {
+        FakeCluster earlier = filled();
+        earlier.ignoreFieldChoices();
         for (String line :
                 List.of(
                         "m,host=a missing=1,f113=2 6003",
@@ -73,14 +76,15 @@ class ManyFieldsTest {
                         "m,host=c host=1 3500",
                         "m,host=a f95=true 11000")) {
             cluster.write("db", line);
-            assertThat(answer(statement.formatted("m")))
-                    .as(line)
-                    .isEqualTo(answer(statement.formatted("/^m$/")));
+            earlier.write("db", line);
+            List<Object> expected = answer(earlier, statement.formatted("/^m$/"));
+            assertThat(answer(cluster, statement.formatted("m"))).as(line).isEqualTo(expected);
+            assertThat(answer(cluster, statement.formatted("/^m$/"))).as(line).isEqualTo(expected);
             assertThat(cluster.allClosed()).isTrue();
         }
     }
 
-    private List<Object> answer(String statement) {
+    private static List<Object> answer(FakeCluster cluster, String statement) {
         List<String> notes = new ArrayList<>();
         return List.of(Answer.of(cluster, statement, Contexts.notifying(notes::add)), notes);
     }

@@ -36,7 +36,12 @@ final class KnownUnions {
      */
     record Key<A>(ImmutableLongArray shards, ByteBuffer where, List<?> rest) {
         long heapBytes() {
-            return QUESTION_BYTES + (long) Long.BYTES * shards.length() + where.capacity();
+            long ofChoice =
+                    rest.getLast() instanceof FieldChoice.Terms terms ? terms.heapBytes() : 0;
+            return QUESTION_BYTES
+                    + (long) Long.BYTES * shards.length()
+                    + where.capacity()
+                    + ofChoice;
         }
     }
 
@@ -55,7 +60,10 @@ final class KnownUnions {
     static <A> Optional<Key<A>> key(List<ShardSource> shards, NameQuestion<A> question) {
         Class<?> kind = question.getClass();
         if (question instanceof NameQuestion.FieldsByMeasurement fields) {
-            return key(shards, fields.where(), List.of(kind, place(fields.range())));
+            return key(
+                    shards,
+                    fields.where(),
+                    List.of(kind, place(fields.range()), fields.choice().terms()));
         }
         if (question instanceof NameQuestion.Measurements names) {
             return key(shards, names.where(), List.of(kind, place(names.range())));

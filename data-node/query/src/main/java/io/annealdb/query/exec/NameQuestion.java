@@ -191,15 +191,19 @@ public sealed interface NameQuestion<A> extends Question<A> {
      *
      * @param range as that of {@link Measurements}
      */
-    record FieldsByMeasurement(SeriesPredicate where, MeasurementRange range)
+    record FieldsByMeasurement(SeriesPredicate where, MeasurementRange range, FieldChoice choice)
             implements NameQuestion<SortedMap<String, Map<String, Set<FieldType>>>> {
+        public FieldsByMeasurement(SeriesPredicate where, MeasurementRange range) {
+            this(where, range, FieldChoice.ALL);
+        }
+
         public FieldsByMeasurement(SeriesPredicate where) {
             this(where, MeasurementRange.ALL);
         }
 
         @Override
         public SortedMap<String, Map<String, Set<FieldType>>> answer(NameSource names) {
-            return names.fieldsByMeasurement(where, range);
+            return names.fieldsByMeasurement(where, range, choice::applyTo);
         }
 
         @Override

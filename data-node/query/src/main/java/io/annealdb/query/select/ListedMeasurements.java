@@ -3,6 +3,7 @@ package io.annealdb.query.select;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.query.QueryContext;
 import io.annealdb.query.ast.Source;
+import io.annealdb.query.exec.FieldChoice;
 import io.annealdb.query.exec.NamedMeasurements;
 import io.annealdb.query.exec.OpenShards;
 import io.annealdb.query.exec.ShardSource;
@@ -18,11 +19,14 @@ import java.util.TreeSet;
 /** The measurements that one FROM names; those in the same shards are asked for together. */
 final class ListedMeasurements {
     private final OpenShards open;
+    private final FieldChoice choice;
     private final Map<List<ShardSource>, Map<String, FoundMeasurement>> found = new HashMap<>();
 
     /** Asks the shards; sources that are no names are left out. */
-    ListedMeasurements(List<Source> sources, OpenShards open, QueryContext context) {
+    ListedMeasurements(
+            List<Source> sources, FieldChoice choice, OpenShards open, QueryContext context) {
         this.open = open;
+        this.choice = choice;
         Map<List<ShardSource>, Set<String>> names = new LinkedHashMap<>();
         for (Source source : sources) {
             if (source instanceof Source.Measurement measurement && measurement.name() != null) {
@@ -38,7 +42,7 @@ final class ListedMeasurements {
         Map<String, FoundMeasurement> byName = new HashMap<>();
         for (SeriesPredicate some : NamedMeasurements.predicates(names)) {
             for (FoundMeasurement each :
-                    new MatchingMeasurements(open, shards, some).find(context)) {
+                    new MatchingMeasurements(open, shards, some, choice).find(context)) {
                 byName.put(each.name(), each);
             }
         }

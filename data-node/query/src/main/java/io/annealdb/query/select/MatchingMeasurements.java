@@ -7,6 +7,7 @@ import io.annealdb.points.FieldType;
 import io.annealdb.points.MeasurementPage;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.query.QueryContext;
+import io.annealdb.query.exec.FieldChoice;
 import io.annealdb.query.exec.MeasurementPages;
 import io.annealdb.query.exec.NameQuestion;
 import io.annealdb.query.exec.NamedMeasurements;
@@ -28,6 +29,7 @@ final class MatchingMeasurements {
     private final OpenShards open;
     private final List<ShardSource> shards;
     private final SeriesPredicate matching;
+    private final FieldChoice choice;
 
     /**
      * Of the current page, those with several types of a field: these are read differently in one
@@ -72,10 +74,15 @@ final class MatchingMeasurements {
         }
     }
 
-    MatchingMeasurements(OpenShards open, List<ShardSource> shards, SeriesPredicate matching) {
+    MatchingMeasurements(
+            OpenShards open,
+            List<ShardSource> shards,
+            SeriesPredicate matching,
+            FieldChoice choice) {
         this.open = open;
         this.shards = shards;
         this.matching = matching;
+        this.choice = choice;
     }
 
     /** By name. */
@@ -114,7 +121,7 @@ final class MatchingMeasurements {
 
     private void fill(MeasurementPage<Held> page) {
         NameQuestion.FieldsByMeasurement question =
-                new NameQuestion.FieldsByMeasurement(matching, page.range());
+                new NameQuestion.FieldsByMeasurement(matching, page.range(), choice);
         open.askMerged(
                 shards, question, some -> page.addAll(Maps.transformValues(some, this::held)));
         if (shards.size() > 1) {
@@ -132,7 +139,7 @@ final class MatchingMeasurements {
         for (SeriesPredicate named : NamedMeasurements.predicates(mixed)) {
             open.ask(
                     shards,
-                    new NameQuestion.FieldsByMeasurement(named, page.range()),
+                    new NameQuestion.FieldsByMeasurement(named, page.range(), choice),
                     (shard, some) ->
                             some.forEach((name, fields) ->
                                     byShard.merge(name, held(fields), Held::and)));

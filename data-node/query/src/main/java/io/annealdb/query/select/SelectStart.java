@@ -215,26 +215,26 @@ public final class SelectStart {
             CompiledSelect select,
             CompiledSelect outermost,
             NamedFields named) {
-        // Totals do not say whether tags have changed.
-        boolean withTags =
-                !(assumptions.areAllowed() && select.aggregates()) && namesAll(statement, select);
-        SortedSet<String> tags = withTags ? new TreeSet<>() : null;
         List<FoundMeasurement> found = new ArrayList<>();
         List<SubquerySource> subqueries = new ArrayList<>();
         OpenShards shards = open(select);
+        FieldChoice choice = named.choiceOf(statement);
         boolean noTime = select.minTime() > select.maxTime();
+        SortedSet<String> tags =
+                !noTime && asksTagsWithFields(statement, select, shards) ? new TreeSet<>() : null;
         Optional<ListedMeasurements> listed =
                 noTime || statement.sources().size() == 1
                         ? Optional.empty()
-                        : Optional.of(new ListedMeasurements(statement.sources(), shards, context));
+                        : Optional.of(
+                                new ListedMeasurements(
+                                        statement.sources(), choice, shards, context));
         for (Source source : statement.sources()) {
             if (source instanceof Source.Measurement measurement) {
                 if (listed.isPresent() && measurement.name() != null) {
                     listed.get().of(measurement).ifPresent(found::add);
                 } else {
                     List<ShardSource> held = noTime ? List.of() : shards.of(measurement);
-                    found.addAll(
-                            stored(measurement, named.choiceOf(statement), held, shards, tags));
+                    found.addAll(stored(measurement, choice, held, shards, tags));
                 }
             } else {
                 SelectStatement inner = ((Source.Subquery) source).select();
@@ -274,14 +274,18 @@ public final class SelectStart {
 
     /**
      * Whether a statement needs the names of all tags of one measurement, for a {@code *} or a
-     * regular expression: then they are asked for together with its fields.
+     * regular expression, and each shard is asked for them together with its fields. Totals do not
+     * say whether tags have changed, and those of many shards are found faster together.
      */
-    private static boolean namesAll(SelectStatement statement, CompiledSelect select) {
-        return statement.sources().size() == 1
+    private boolean asksTagsWithFields(
+            SelectStatement statement, CompiledSelect select, OpenShards shards) {
+        return !(assumptions.areAllowed() && select.aggregates())
+                && statement.sources().size() == 1
                 && statement.sources().get(0) instanceof Source.Measurement measurement
                 && measurement.name() != null
                 && (Iterables.any(select.dimensions(), SelectStart::isPattern)
-                        || Iterables.any(select.fields(), field -> isPattern(field.expression())));
+                        || Iterables.any(select.fields(), field -> isPattern(field.expression())))
+                && !SingleMeasurement.areMany(shards.of(measurement));
     }
 
     private static boolean isPattern(Expr expr) {
@@ -314,7 +318,7 @@ public final class SelectStart {
         if (source.name() == null) {
             SeriesPredicate matching =
                     new SeriesPredicate.MeasurementMatches(GoRegex.compile(source.regex()));
-            return new MatchingMeasurements(open, shards, matching).find(context);
+            return new MatchingMeasurements(open, shards, matching, choice).find(context);
         }
         return new SingleMeasurement(open, shards, source.name())
                 .find(choice, tags)

@@ -19,8 +19,14 @@ import java.util.SortedSet;
 
 /** Finds the fields of the measurement that is the only source of a statement. */
 record SingleMeasurement(OpenShards open, List<ShardSource> shards, String name) {
-    /** From so many shards on, nodes merge the fields of a measurement that has many. */
+    /**
+     * From so many shards on, nodes merge the tags of a measurement, and its fields if it has many.
+     */
     private static final int MERGED_SHARDS_MIN = 16;
+
+    static boolean areMany(List<ShardSource> shards) {
+        return shards.size() >= MERGED_SHARDS_MIN;
+    }
 
     /**
      * Empty if no shard has it.
@@ -28,7 +34,7 @@ record SingleMeasurement(OpenShards open, List<ShardSource> shards, String name)
      * @param tags takes those of the measurement; null if they are not needed, or asked for later
      */
     Optional<FoundMeasurement> find(FieldChoice choice, SortedSet<String> tags) {
-        boolean mayMerge = choice == FieldChoice.ALL && shards.size() >= MERGED_SHARDS_MIN;
+        boolean mayMerge = choice == FieldChoice.ALL && areMany(shards);
         FieldChoice asked = mayMerge ? FieldChoice.none() : choice;
         List<Map<String, Set<FieldType>>> held = byShard(asked, tags);
         if (mayMerge && Iterables.any(held, asked::leftOutOf)) {

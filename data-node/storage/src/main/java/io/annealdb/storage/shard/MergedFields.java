@@ -12,6 +12,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /**
@@ -20,6 +21,7 @@ import java.util.stream.IntStream;
  */
 final class MergedFields {
     private final List<String> names;
+    private final UnaryOperator<Map<String, Set<FieldType>>> narrow;
 
     /** By name: the union so far; null before the first shard. */
     private final List<Map<String, Set<FieldType>>> union;
@@ -32,8 +34,10 @@ final class MergedFields {
 
     /**
      * @param names sorted
+     * @param narrow picks the fields that are wanted
      */
-    MergedFields(List<String> names) {
+    MergedFields(List<String> names, UnaryOperator<Map<String, Set<FieldType>>> narrow) {
+        this.narrow = narrow;
         this.names = names;
         this.union = new ArrayList<>(Collections.nCopies(names.size(), null));
         this.last = new Object[names.size()];
@@ -45,14 +49,15 @@ final class MergedFields {
      */
     void add(LocalView shard) {
         Majority<Map<String, Set<FieldType>>> most = shard.commonFields(names.size()).orElse(null);
+        Object common = most == null ? null : narrow.apply(most.value());
         boolean deletes = shard.hasDeletes();
         List<Integer> adding = new ArrayList<>();
         for (int at = 0; at < last.length; at++) {
             String name = names.get(at);
-            if (most != null && last[at] == most.value() && !most.exceptions().contains(name)) {
+            if (most != null && last[at] == common && !most.exceptions().contains(name)) {
                 continue;
             }
-            Map<String, Set<FieldType>> fields = shard.fields(name);
+            Map<String, Set<FieldType>> fields = narrow.apply(shard.fields(name));
             if (!deletes || isCovered(at, fields)) {
                 add(at, fields);
             } else {
@@ -81,7 +86,7 @@ final class MergedFields {
                                         at -> new SeriesPredicate.MeasurementIs(names.get(at)))));
         for (int at : asked) {
             if (visible.contains(names.get(at))) {
-                add(at, shard.fields(names.get(at)));
+                add(at, narrow.apply(shard.fields(names.get(at))));
             }
         }
     }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.function.UnaryOperator;
 import org.roaringbitmap.RoaringBitmap;
 
 /**
@@ -75,10 +76,12 @@ public final class MergedNames extends IndexedNames {
 
     @Override
     public SortedMap<String, Map<String, Set<FieldType>>> fieldsByMeasurement(
-            SeriesPredicate predicate, MeasurementRange range) {
+            SeriesPredicate predicate,
+            MeasurementRange range,
+            UnaryOperator<Map<String, Set<FieldType>>> narrow) {
         boolean byName = isOfMeasurements(predicate);
         List<String> names = byName ? List.copyOf(measurements(predicate, range)) : List.of();
-        MergedFields merged = new MergedFields(names);
+        MergedFields merged = new MergedFields(names, narrow);
         MeasurementPage<Map<String, Set<FieldType>>> page = MeasurementPage.ofFields(range);
         for (HeldShard shard : shards) {
             progress.run();
@@ -87,7 +90,7 @@ public final class MergedNames extends IndexedNames {
                 if (byName) {
                     merged.add(view);
                 } else {
-                    page.addAll(view.fieldsByMeasurement(predicate, range));
+                    page.addAll(view.fieldsByMeasurement(predicate, range, narrow));
                 }
             }
         }

@@ -158,13 +158,16 @@ final class QuestionMessages {
                             false,
                             (question, out) ->
                                     encode(question.range(), out)
+                                            .setChoice(
+                                                    FieldChoiceMessages.encode(question.choice()))
                                             .setFieldsByMeasurement(
                                                     ReadMessages.encode(question.where())),
                             request ->
                                     new NameQuestion.FieldsByMeasurement(
                                             ReadMessages.predicate(
                                                     request.getFieldsByMeasurement()),
-                                            range(request)),
+                                            range(request),
+                                            FieldChoiceMessages.decode(request.getChoice())),
                             ColumnNameMessages::encodeFields,
                             (question, parts) -> ColumnNameMessages.fields(parts.get(0))),
                     new Form<NameQuestion.SeriesCount, SeriesSketch>(

@@ -85,7 +85,7 @@ class QuestionMessagesTest {
                 new NameQuestion.TagKeys(SOME, later),
                 new TreeMap<>(Map.of("cpu", new TreeSet<>())));
         travels(
-                new NameQuestion.FieldsByMeasurement(SOME, later),
+                new NameQuestion.FieldsByMeasurement(SOME, later, CHOICE),
                 new TreeMap<>(Map.of("cpu", Map.of())));
         assertThat(
                         QuestionMessages.encode(

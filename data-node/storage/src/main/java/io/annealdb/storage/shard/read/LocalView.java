@@ -44,6 +44,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.roaringbitmap.RoaringBitmap;
 
 /** A view over a snapshot. */
@@ -220,9 +221,11 @@ public final class LocalView extends IndexedNames implements ShardView {
 
             @Override
             public SortedMap<String, Map<String, Set<FieldType>>> fieldsByMeasurement(
-                    SeriesPredicate predicate, MeasurementRange range) {
+                    SeriesPredicate predicate,
+                    MeasurementRange range,
+                    UnaryOperator<Map<String, Set<FieldType>>> narrow) {
                 return NameSource.fieldsOf(
-                        measurements(predicate, range), range, LocalView.this::fields);
+                        measurements(predicate, range), range, name -> narrow.apply(fields(name)));
             }
         };
     }

@@ -20,6 +20,11 @@ public final class Shape {
             return byName != 0 ? byName : type.compareTo(other.type);
         }
 
+        /** The equal one that the whole process shares, for a column that is kept for long. */
+        public Column shared() {
+            return SHARED.intern(this);
+        }
+
         /** Written out: a record's own goes through method handles, slow until fully compiled. */
         @Override
         public boolean equals(Object other) {
@@ -37,6 +42,9 @@ public final class Shape {
 
     /** Files and caches of all weeks have much the same fields. */
     private static final Interner<Column> SHARED = Interners.newWeakInterner();
+
+    /** Unlike those of several columns, these are no more than the fields. */
+    private static final Interner<Shape> SINGLES = Interners.newWeakInterner();
 
     private final List<Column> columns;
     private final boolean hasStrings;
@@ -63,8 +71,10 @@ public final class Shape {
      * @param known each under itself; gets those that are new, shared with the whole process
      */
     public Shape sharing(Map<Column, Column> known) {
-        return new Shape(
-                Each.map(columns, column -> known.computeIfAbsent(column, SHARED::intern)));
+        Shape shared =
+                new Shape(
+                        Each.map(columns, column -> known.computeIfAbsent(column, Column::shared)));
+        return size() == 1 ? SINGLES.intern(shared) : shared;
     }
 
     public List<Column> columns() {

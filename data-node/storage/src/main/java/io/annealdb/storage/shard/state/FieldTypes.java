@@ -150,7 +150,7 @@ public final class FieldTypes {
             Set<FieldType> types = fields.get(column.name());
             if (types == null || !types.contains(column.type())) {
                 fields = changing(measurement);
-                fields.put(column.name(), with(types, column.type()));
+                fields.put(column.shared().name(), with(types, column.type()));
                 lookupsToInterning = Math.max(lookupsToInterning, LOOKUPS_A_FIELD * fields.size());
             }
         }
@@ -162,7 +162,9 @@ public final class FieldTypes {
         if (!columns.equals(lastColumns)) {
             Map<String, Set<FieldType>> fields = new TreeMap<>();
             columns.forEach(column ->
-                    fields.put(column.name(), with(fields.get(column.name()), column.type())));
+                    fields.put(
+                            column.shared().name(),
+                            with(fields.get(column.name()), column.type())));
             lastColumns = List.copyOf(columns);
             lastFields = interner.fields(fields);
         }

@@ -34,6 +34,7 @@ final class FakeCluster implements ShardCatalog, MetadataCatalog {
     private int roundTrips;
     private int askedByShard;
     private int fieldsAnswered;
+    private int tagsAnswered;
     private boolean ignoresFieldChoices;
     private long answersLeft = Long.MAX_VALUE;
 
@@ -100,6 +101,7 @@ final class FakeCluster implements ShardCatalog, MetadataCatalog {
                                         shard.ask(new ColumnQuestion.Fields(asked.measurement())),
                                         asked.columns(answer).tags()));
             }
+            tagsAnswered += asked.columns(answer).tags().size();
             fieldsAnswered += asked.columns(answer).fields().size();
         }
         return answer;
@@ -117,6 +119,11 @@ final class FakeCluster implements ShardCatalog, MetadataCatalog {
     /** From here on its shards answer with all fields, as those of an earlier release. */
     void ignoreFieldChoices() {
         ignoresFieldChoices = true;
+    }
+
+    /** How many tags single shards have listed. */
+    int tagsAnswered() {
+        return tagsAnswered;
     }
 
     /** How many fields single shards have listed. */

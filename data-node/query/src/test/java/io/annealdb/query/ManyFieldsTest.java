@@ -103,6 +103,21 @@ class ManyFieldsTest {
     }
 
     @Test
+    void manyTagsAreMergedOnceTheyAreKnownToBeMany() {
+        for (int tag = 0; tag < 70; tag++) {
+            cluster.write("db", "n,t%d=x v=1 %d".formatted(tag, 100 * tag));
+        }
+        String statement = "SELECT * FROM n WHERE t69 = 'x'";
+        String byShard = Answer.once(cluster, statement);
+        assertThat(cluster.tagsAnswered()).isEqualTo(70);
+
+        assertThat(Answer.once(cluster, statement)).contains("t0 ", "t69 ").isEqualTo(byShard);
+        cluster.write("db", "n,later=x v=1 1");
+        assertThat(Answer.once(cluster, statement)).contains("later");
+        assertThat(cluster.tagsAnswered()).isEqualTo(70);
+    }
+
+    @Test
     void aWildcardHasThemMerged() {
         Answer.read(cluster, "SELECT last(*) FROM m");
 

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -212,6 +213,11 @@ public final class OpenShards implements AutoCloseable {
                         ? new ColumnQuestion.Columns(measurement, choice)
                         : new ColumnQuestion.Fields(measurement, choice);
         assumptions.columns(shards, question, untilCancelled(each));
+    }
+
+    /** As {@link ShardCatalog#knownNames}. */
+    public Optional<KnownNames> knownNames() {
+        return catalog.knownNames();
     }
 
     /** As {@link ShardCatalog#isElsewhere}. */

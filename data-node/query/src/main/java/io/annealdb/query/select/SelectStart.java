@@ -275,7 +275,7 @@ public final class SelectStart {
     /**
      * Whether a statement needs the names of all tags of one measurement, for a {@code *} or a
      * regular expression, and each shard is asked for them together with its fields. Totals do not
-     * say whether tags have changed, and those of many shards are found faster together.
+     * say whether tags have changed.
      */
     private boolean asksTagsWithFields(
             SelectStatement statement, CompiledSelect select, OpenShards shards) {
@@ -285,7 +285,8 @@ public final class SelectStart {
                 && measurement.name() != null
                 && (Iterables.any(select.dimensions(), SelectStart::isPattern)
                         || Iterables.any(select.fields(), field -> isPattern(field.expression())))
-                && !SingleMeasurement.areMany(shards.of(measurement));
+                && !new SingleMeasurement(shards, shards.of(measurement), measurement.name())
+                        .mergesTags();
     }
 
     private static boolean isPattern(Expr expr) {

@@ -19,12 +19,19 @@ import java.util.SortedSet;
 
 /** Finds the fields of the measurement that is the only source of a statement. */
 record SingleMeasurement(OpenShards open, List<ShardSource> shards, String name) {
-    /**
-     * From so many shards on, nodes merge the tags of a measurement, and its fields if it has many.
-     */
+    /** From so many shards on, nodes merge the fields or tags of a measurement that has many. */
     private static final int MERGED_SHARDS_MIN = 16;
 
-    static boolean areMany(List<ShardSource> shards) {
+    /** Up to so many, tags cost each shard less than a message of their own. */
+    private static final int FEW_TAGS_MAX = 64;
+
+    /** Whether its tags are found faster for all shards of a node than with the fields of each. */
+    boolean mergesTags() {
+        return hasManyShards()
+                && open.knownNames().filter(known -> known.hasManyTags(name)).isPresent();
+    }
+
+    private boolean hasManyShards() {
         return shards.size() >= MERGED_SHARDS_MIN;
     }
 
@@ -34,9 +41,12 @@ record SingleMeasurement(OpenShards open, List<ShardSource> shards, String name)
      * @param tags takes those of the measurement; null if they are not needed, or asked for later
      */
     Optional<FoundMeasurement> find(FieldChoice choice, SortedSet<String> tags) {
-        boolean mayMerge = choice == FieldChoice.ALL && areMany(shards);
+        boolean mayMerge = choice == FieldChoice.ALL && hasManyShards();
         FieldChoice asked = mayMerge ? FieldChoice.none() : choice;
         List<Map<String, Set<FieldType>>> held = byShard(asked, tags);
+        if (tags != null && tags.size() > FEW_TAGS_MAX) {
+            open.knownNames().ifPresent(known -> known.noteManyTags(name));
+        }
         if (mayMerge && Iterables.any(held, asked::leftOutOf)) {
             held = merged();
         }

@@ -21,7 +21,7 @@ import java.util.function.Predicate;
 
 /**
  * What a statement makes of the rows of its groups. A wildcard may stand for thousands of calls, so
- * what each shard wants to know of all of them is worked out once. Any thread may use it.
+ * their reader and the traits that all totals need are worked out once. Any thread may use it.
  */
 public final class Aggregation {
     private static final Set<String> PORTABLE =

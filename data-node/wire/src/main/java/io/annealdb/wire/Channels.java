@@ -15,6 +15,7 @@ import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
 import java.io.Closeable;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,6 +23,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -38,6 +40,10 @@ public final class Channels implements Closeable {
     private final RefusalLog refusals = new RefusalLog("gRPC");
     private final Map<String, ManagedChannel> byAddress = new ConcurrentHashMap<>();
     private final Map<String, AtomicLong> received = new ConcurrentHashMap<>();
+    private final PortProbes probes =
+            new PortProbes(
+                    Duration.ofMillis(RECONNECT_MILLIS_MAX),
+                    Thread.ofPlatform().name("port-probe").daemon()::start);
     private volatile boolean closed;
 
     /** Of a command alone, by address; null for a node. */
@@ -111,6 +117,27 @@ public final class Channels implements Closeable {
         return only(Addressee.dataNode(node.value()), address, to(address));
     }
 
+    /**
+     * As {@link #to(NodeId, String)}, without the wait while the address refuses connections: each
+     * query tries an owner that is down, if no other has its shard. For a node alone.
+     */
+    public Channel toPeer(NodeId node, String address) {
+        ManagedChannel channel =
+                awaited(
+                        address,
+                        end ->
+                                probes.refuses(address)
+                                        .thenAccept(refused -> {
+                                            if (refused) {
+                                                end.run();
+                                            }
+                                        }));
+        return only(
+                Addressee.dataNode(node.value()),
+                address,
+                ClientInterceptors.intercept(channel, interceptors));
+    }
+
     /** As {@link #at(String)}, for calls that no other data node may answer. */
     public Channel at(NodeId node, String address) {
         return only(Addressee.dataNode(node.value()), address, at(address));
@@ -150,9 +177,16 @@ public final class Channels implements Closeable {
     }
 
     private Channel awaited(String address) {
+        return awaited(address, _ -> {});
+    }
+
+    /**
+     * @param whenWaiting gets what ends the wait early
+     */
+    private ManagedChannel awaited(String address, Consumer<Runnable> whenWaiting) {
         ManagedChannel channel = retried(address);
         if (channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE) {
-            awaitChange(channel);
+            awaitChange(channel, whenWaiting);
         }
         return channel;
     }
@@ -167,9 +201,10 @@ public final class Channels implements Closeable {
         return channel;
     }
 
-    private static void awaitChange(ManagedChannel channel) {
+    private static void awaitChange(ManagedChannel channel, Consumer<Runnable> whenWaiting) {
         CountDownLatch changed = new CountDownLatch(1);
         channel.notifyWhenStateChanged(ConnectivityState.TRANSIENT_FAILURE, changed::countDown);
+        whenWaiting.accept(changed::countDown);
         try {
             changed.await(RECONNECT_MILLIS_MAX, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {

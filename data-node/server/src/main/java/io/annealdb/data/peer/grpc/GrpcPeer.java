@@ -183,7 +183,7 @@ final class GrpcPeer implements Peer {
     }
 
     Channel channel() {
-        return channels.to(node, address());
+        return channels.toPeer(node, address());
     }
 
     @Override

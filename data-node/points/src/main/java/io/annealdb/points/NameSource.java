@@ -77,6 +77,16 @@ public interface NameSource {
     }
 
     /**
+     * The fields of a measurement, each with all its types. As in InfluxDB, a shard has them also
+     * when its series are deleted; a source that does not know of these leaves them out.
+     */
+    default Map<String, Set<FieldType>> fields(String measurement) {
+        return fieldsByMeasurement(
+                        new SeriesPredicate.MeasurementIs(measurement), MeasurementRange.ALL)
+                .getOrDefault(measurement, Map.of());
+    }
+
+    /**
      * The fields of each measurement in a range, in the shards where it has a series that matches.
      */
     default SortedMap<String, Map<String, Set<FieldType>>> fieldsByMeasurement(

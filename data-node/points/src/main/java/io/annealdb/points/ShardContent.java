@@ -15,6 +15,7 @@ import java.util.function.UnaryOperator;
  */
 public interface ShardContent extends NameSource {
     /** The fields of a measurement, each with all types that the shard holds of it. */
+    @Override
     Map<String, Set<FieldType>> fields(String measurement);
 
     @Override

@@ -65,6 +65,10 @@ final class KnownUnions {
                     fields.where(),
                     List.of(kind, place(fields.range()), fields.choice().terms()));
         }
+        if (question instanceof NameQuestion.AllFields fields) {
+            return key(
+                    shards, new SeriesPredicate.MeasurementIs(fields.measurement()), List.of(kind));
+        }
         if (question instanceof NameQuestion.Measurements names) {
             return key(shards, names.where(), List.of(kind, place(names.range())));
         }

@@ -211,4 +211,17 @@ public sealed interface NameQuestion<A> extends Question<A> {
             return Collections.emptySortedMap();
         }
     }
+
+    /** As {@link ColumnQuestion.Fields}, for a caller who needs only the union. */
+    record AllFields(String measurement) implements NameQuestion<Map<String, Set<FieldType>>> {
+        @Override
+        public Map<String, Set<FieldType>> answer(NameSource names) {
+            return names.fields(measurement);
+        }
+
+        @Override
+        public Map<String, Set<FieldType>> ofNothing() {
+            return Map.of();
+        }
+    }
 }

@@ -3,7 +3,6 @@ package io.annealdb.query.select;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
 import io.annealdb.points.FieldType;
-import io.annealdb.points.SeriesPredicate;
 import io.annealdb.query.exec.FieldChoice;
 import io.annealdb.query.exec.NameQuestion;
 import io.annealdb.query.exec.OpenShards;
@@ -81,9 +80,7 @@ record SingleMeasurement(OpenShards open, List<ShardSource> shards, String name)
     private List<Map<String, Set<FieldType>>> merged() {
         Map<String, Set<FieldType>> union = new HashMap<>();
         open.askMerged(
-                shards,
-                new NameQuestion.FieldsByMeasurement(new SeriesPredicate.MeasurementIs(name)),
-                some -> FieldType.addAll(union, some.getOrDefault(name, Map.of())));
+                shards, new NameQuestion.AllFields(name), some -> FieldType.addAll(union, some));
         Set<String> mixed = Set.copyOf(Maps.filterValues(union, of -> of.size() > 1).keySet());
         union.keySet().removeAll(mixed);
         List<Map<String, Set<FieldType>>> held = new ArrayList<>(List.of(union));

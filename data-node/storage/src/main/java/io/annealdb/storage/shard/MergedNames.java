@@ -9,6 +9,7 @@ import io.annealdb.storage.shard.read.IndexedNames;
 import io.annealdb.storage.shard.read.LocalView;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -96,6 +97,24 @@ public final class MergedNames extends IndexedNames {
         }
         page.addAll(merged.entries());
         return page.toMap();
+    }
+
+    @Override
+    public Map<String, Set<FieldType>> fields(String measurement) {
+        Map<String, Set<FieldType>> union = new HashMap<>();
+        Map<String, Set<FieldType>> last = null; // shards with equal fields share the map
+        for (HeldShard shard : shards) {
+            progress.run();
+            try (LocalView view = view(shard)) {
+                view.setCheckpoint(progress);
+                Map<String, Set<FieldType>> fields = view.fields(measurement);
+                if (fields != last) {
+                    FieldType.addAll(union, fields);
+                    last = fields;
+                }
+            }
+        }
+        return union;
     }
 
     /** Whether it matches all series of a measurement or none. */

@@ -122,6 +122,16 @@ final class QuestionMessages {
                             (fields, out) -> out.addAllFields(ColumnNameMessages.encode(fields)),
                             (question, parts) ->
                                     ColumnNameMessages.decode(parts.get(0).getFieldsList())),
+                    new Form<NameQuestion.AllFields, Map<String, Set<FieldType>>>(
+                            NameQuestion.AllFields.class,
+                            null,
+                            false,
+                            (question, out) ->
+                                    out.setFieldsOf(question.measurement()).setUnitesFields(true),
+                            QuestionMessages::allFields,
+                            (fields, out) -> out.addAllFields(ColumnNameMessages.encode(fields)),
+                            (question, parts) ->
+                                    ColumnNameMessages.decode(parts.get(0).getFieldsList())),
                     new Form<ColumnQuestion.Columns, ColumnQuestion.MeasurementColumns>(
                             ColumnQuestion.Columns.class,
                             QuestionCase.COLUMNS_OF,
@@ -265,6 +275,9 @@ final class QuestionMessages {
         if (request.hasFewRows()) {
             return PlannedScanMessages.decode(request);
         }
+        if (request.getUnitesFields()) {
+            return allFields(request);
+        }
         if (request.getCountsSeries()) {
             return seriesCounts(request);
         }
@@ -327,6 +340,10 @@ final class QuestionMessages {
         return request.getMeasurementsMax() > 0
                 ? new MeasurementRange(null, request.getMeasurementsMax())
                 : MeasurementRange.ALL;
+    }
+
+    private static NameQuestion.AllFields allFields(NamesRequest request) {
+        return new NameQuestion.AllFields(request.getFieldsOf());
     }
 
     private static NameQuestion.SeriesCounts seriesCounts(NamesRequest request) {

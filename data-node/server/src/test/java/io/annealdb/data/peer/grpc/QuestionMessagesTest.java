@@ -139,6 +139,7 @@ class QuestionMessagesTest {
                 new Question.InTime<>(
                         new NameQuestion.Series(SOME, new Page.Wanted<>(null, 100)), -5, 5),
                 new Page<>(List.of(KEY), true));
+        travels(new NameQuestion.AllFields("cpu"), Map.of("v", Set.of(FieldType.FLOAT)));
         travels(new Question.Cost(SOME, -5, 5), new ScanCost(1, 2, 3, 4, 5));
         assertThat(sent)
                 .contains(Question.class.getPermittedSubclasses())

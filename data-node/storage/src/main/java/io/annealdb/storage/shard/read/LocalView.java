@@ -225,7 +225,9 @@ public final class LocalView extends IndexedNames implements ShardView {
                     MeasurementRange range,
                     UnaryOperator<Map<String, Set<FieldType>>> narrow) {
                 return NameSource.fieldsOf(
-                        measurements(predicate, range), range, name -> narrow.apply(fields(name)));
+                        measurements(predicate, range),
+                        range,
+                        name -> narrow.apply(LocalView.this.fields(name)));
             }
         };
     }

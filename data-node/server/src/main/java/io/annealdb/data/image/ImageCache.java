@@ -57,6 +57,12 @@ public final class ImageCache implements ClusterView, Closeable {
     /** Longer than meta takes to start and elect, where it starts with this node. */
     private static final Duration START_OF_META = Duration.ofSeconds(8);
 
+    /**
+     * After so many heartbeats without a leader no election is under way. A meta node would hold a
+     * call for longer than agents wait for a write.
+     */
+    private static final int LEADERLESS_BEATS_MAX = 10;
+
     private static final Duration WRITE_AGAIN = Duration.ofSeconds(10);
 
     /** Among the nodes that hints wait for: points that have no shard group yet. */
@@ -78,6 +84,7 @@ public final class ImageCache implements ClusterView, Closeable {
     private final MetaStart metaStart = new MetaStart(START_OF_META);
     private volatile ClusterImage image;
     private volatile boolean metaAway;
+    private final AtomicLong leaderlessBeats = new AtomicLong(); // in a row
     private volatile Set<NodeId> livingByMeta = Set.of();
     private volatile List<NodeLivenessProto> asMetaSeesThem = List.of(); // the living
     private volatile String metaTrouble = "";
@@ -312,6 +319,8 @@ public final class ImageCache implements ClusterView, Closeable {
         if (!metaAway) {
             metaStart.leaderAnswered();
         }
+        boolean leaderless = metaAway && reply.isPresent();
+        leaderlessBeats.updateAndGet(before -> leaderless ? before + 1 : 0);
         List<NodeLivenessProto> living =
                 reply.stream()
                         .flatMap(answer -> answer.getNodesList().stream())
@@ -385,6 +394,10 @@ public final class ImageCache implements ClusterView, Closeable {
     public ClusterImage ensureGroups(
             String database, String policy, Collection<Long> times, Collection<NodeId> living)
             throws MetaUnavailableException {
+        if (leaderlessBeats.get() > LEADERLESS_BEATS_MAX) {
+            throw new MetaUnavailableException(
+                    "The meta nodes have no leader, so no shard group can be made. Start a majority of them.");
+        }
         List<Long> all = List.copyOf(times);
         long version = 0;
         for (int from = 0; from < all.size(); from += ENSURED_AT_ONCE) {

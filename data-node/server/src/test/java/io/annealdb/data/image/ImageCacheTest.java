@@ -1,11 +1,13 @@
 package io.annealdb.data.image;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import io.annealdb.data.peer.ImageSpread;
 import io.annealdb.data.testing.StepScheduler;
 import io.annealdb.meta.client.InMemoryMeta;
+import io.annealdb.meta.client.MetaUnavailableException;
 import io.annealdb.points.NodeId;
 import io.annealdb.proto.HeartbeatReply;
 import io.annealdb.proto.InitCluster;
@@ -16,10 +18,12 @@ import io.annealdb.storage.disk.SimulatedDirectory;
 import io.annealdb.storage.testing.HookedDirectory;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 
 class ImageCacheTest {
     private final StepScheduler time = new StepScheduler(Instant.ofEpochSecond(1000));
@@ -57,6 +61,28 @@ class ImageCacheTest {
         images.heardOf(change("b"));
         time.pass(ImageSpread.TIMEOUT);
         assertThat(images.image().database("b")).isPresent();
+    }
+
+    @Test
+    void writesWaitForAnElectionButNotForAMajorityThatIsGone() throws Exception {
+        ImageCache images = withoutWatch();
+        change("a");
+        Optional<HeartbeatReply> leaderless =
+                Optional.of(HeartbeatReply.newBuilder().setLeaderless(true).build());
+        Executable ensure = () -> images.ensureGroups("a", "autogen", List.of(0L), List.of());
+
+        images.afterHeartbeat(leaderless);
+        assertDoesNotThrow(ensure);
+
+        for (int beat = 0; beat < 10; beat++) {
+            images.afterHeartbeat(leaderless);
+        }
+        assertThatThrownBy(ensure::execute)
+                .isInstanceOf(MetaUnavailableException.class)
+                .hasMessageContaining("no leader");
+
+        images.afterHeartbeat(Optional.of(HeartbeatReply.getDefaultInstance()));
+        assertDoesNotThrow(ensure);
     }
 
     @Test

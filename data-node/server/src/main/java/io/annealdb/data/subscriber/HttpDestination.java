@@ -54,7 +54,7 @@ final class HttpDestination implements Destination {
             throw new IOException("no reply within [subscriber] http-timeout", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IOException("the node stops", e);
+            throw new IOException("the subscription was dropped, or the node stops", e);
         } finally {
             reply.cancel(true);
         }

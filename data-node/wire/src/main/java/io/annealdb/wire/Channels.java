@@ -43,7 +43,7 @@ public final class Channels implements Closeable {
     private final PortProbes probes =
             new PortProbes(
                     Duration.ofMillis(RECONNECT_MILLIS_MAX),
-                    Thread.ofPlatform().name("port-probe").daemon()::start);
+                    probe -> Thread.ofPlatform().name("port-probe").daemon().start(probe));
     private volatile boolean closed;
 
     /** Of a command alone, by address; null for a node. */

@@ -35,7 +35,7 @@ final class PortProbes {
      * Callers of one moment share a probe.
      *
      * @param address {@code host:port}
-     * @return false if a connection is accepted, or gets no answer in time
+     * @return false if a connection is accepted, gets no answer in time, or cannot be tried
      */
     CompletableFuture<Boolean> refuses(String address) {
         CompletableFuture<Boolean> own = new CompletableFuture<>();
@@ -43,16 +43,26 @@ final class PortProbes {
         if (begun != null) {
             return begun;
         }
-        threads.execute(() -> {
-            boolean refused = false;
-            try {
-                refused = allRefuse(HostAndPort.fromString(address));
-            } finally {
-                underWay.remove(address);
-                own.complete(refused);
-            }
-        });
+        try {
+            threads.execute(() -> probe(address, own));
+        } catch (OutOfMemoryError noThread) {
+            end(address, own, false);
+        }
         return own;
+    }
+
+    private void probe(String address, CompletableFuture<Boolean> result) {
+        boolean refused = false;
+        try {
+            refused = allRefuse(HostAndPort.fromString(address));
+        } finally {
+            end(address, result, refused);
+        }
+    }
+
+    private void end(String address, CompletableFuture<Boolean> result, boolean refused) {
+        underWay.remove(address);
+        result.complete(refused);
     }
 
     private boolean allRefuse(HostAndPort address) {

@@ -33,4 +33,19 @@ class PortProbesTest {
         }
         assertThat(refuses("127.0.0.1:" + port)).isTrue();
     }
+
+    @Test
+    void withoutAThreadNothingIsKnownAndTheNextCallerTriesAgain() {
+        PortProbes starved =
+                new PortProbes(
+                        Duration.ofSeconds(30),
+                        probe -> {
+                            started.add(probe);
+                            throw new OutOfMemoryError("unable to create native thread");
+                        });
+
+        assertThat(starved.refuses("127.0.0.1:1")).isCompletedWithValue(false);
+        assertThat(starved.refuses("127.0.0.1:1")).isCompletedWithValue(false);
+        assertThat(started).hasSize(2);
+    }
 }

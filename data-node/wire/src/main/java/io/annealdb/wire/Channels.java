@@ -1,5 +1,6 @@
 package io.annealdb.wire;
 
+import com.google.common.base.Stopwatch;
 import com.google.common.base.Suppliers;
 import io.annealdb.points.NodeId;
 import io.annealdb.wire.light.LightChannel;
@@ -19,11 +20,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -44,6 +47,7 @@ public final class Channels implements Closeable {
             new PortProbes(
                     Duration.ofMillis(RECONNECT_MILLIS_MAX),
                     probe -> Thread.ofPlatform().name("port-probe").daemon().start(probe));
+    private final Reconnections reconnections = new Reconnections();
     private volatile boolean closed;
 
     /** Of a command alone, by address; null for a node. */
@@ -122,16 +126,7 @@ public final class Channels implements Closeable {
      * query tries an owner that is down, if no other has its shard. For a node alone.
      */
     public Channel toPeer(NodeId node, String address) {
-        ManagedChannel channel =
-                awaited(
-                        address,
-                        end ->
-                                probes.refuses(address)
-                                        .thenAccept(refused -> {
-                                            if (refused) {
-                                                end.run();
-                                            }
-                                        }));
+        Channel channel = awaited(address, probes::refuses);
         return only(
                 Addressee.dataNode(node.value()),
                 address,
@@ -177,16 +172,16 @@ public final class Channels implements Closeable {
     }
 
     private Channel awaited(String address) {
-        return awaited(address, _ -> {});
+        return awaited(address, _ -> CompletableFuture.completedFuture(false));
     }
 
     /**
-     * @param whenWaiting gets what ends the wait early
+     * @param refuses whether an address is known to refuse connections, so that a wait is in vain
      */
-    private ManagedChannel awaited(String address, Consumer<Runnable> whenWaiting) {
+    private Channel awaited(String address, Function<String, Future<Boolean>> refuses) {
         ManagedChannel channel = retried(address);
         if (channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE) {
-            awaitChange(channel, whenWaiting);
+            awaitChange(channel, refuses.apply(address));
         }
         return channel;
     }
@@ -201,14 +196,17 @@ public final class Channels implements Closeable {
         return channel;
     }
 
-    private static void awaitChange(ManagedChannel channel, Consumer<Runnable> whenWaiting) {
-        CountDownLatch changed = new CountDownLatch(1);
-        channel.notifyWhenStateChanged(ConnectivityState.TRANSIENT_FAILURE, changed::countDown);
-        whenWaiting.accept(changed::countDown);
+    private void awaitChange(ManagedChannel channel, Future<Boolean> refused) {
+        Stopwatch waited = Stopwatch.createStarted();
         try {
-            changed.await(RECONNECT_MILLIS_MAX, TimeUnit.MILLISECONDS);
+            if (!refused.get(RECONNECT_MILLIS_MAX, TimeUnit.MILLISECONDS)) {
+                reconnections.await(
+                        channel, Duration.ofMillis(RECONNECT_MILLIS_MAX).minus(waited.elapsed()));
+            }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+        } catch (TimeoutException | ExecutionException e) {
+            // The call itself will say how the channel stands.
         }
     }
 

@@ -37,6 +37,7 @@ class DeletedFieldsTest {
 
             cluster.query(1, "DELETE FROM m WHERE time <= " + T0);
 
+            assertThat(cluster.query(1, "SELECT deleted FROM m")).doesNotContain("series");
             for (int node = 1; node <= 2; node++) {
                 assertThat(cluster.query(node, "SELECT * FROM m LIMIT 1"))
                         .containsSubsequence("\"deleted\"", "\"f69\"", "null");

@@ -104,8 +104,13 @@ public record Page<T extends Page.Name<T>>(List<T> names, boolean more) {
         private List<T> names = new ArrayList<>();
         private long bytes;
 
+        /** So many of the first names are sorted, each once; all are if the run begins at 0. */
+        private int sorted;
+
         /** Of the last names, as far as they have come in their order. */
-        private long sortedBytes;
+        private int runStart;
+
+        private long runBytes;
 
         /** What follows it is left to later pages; null while nothing is. */
         private T last;
@@ -133,14 +138,14 @@ public record Page<T extends Page.Name<T>>(List<T> names, boolean more) {
                 return;
             }
             T before = names.isEmpty() ? null : names.getLast();
-            if (before == null || name.compareTo(before) <= 0) {
-                sortedBytes = 0;
-            } else if (sortedBytes >= wanted.bytesMax()) {
+            if (before != null && name.compareTo(before) <= 0) {
+                endRun();
+            } else if (runBytes >= wanted.bytesMax()) {
                 last = before;
                 return;
             }
             names.add(name);
-            sortedBytes += name.heapBytes();
+            runBytes += name.heapBytes();
             bytes += name.heapBytes();
             if (bytes / 2 > wanted.bytesMax()) {
                 shorten();
@@ -161,27 +166,64 @@ public record Page<T extends Page.Name<T>>(List<T> names, boolean more) {
             return last != null && name.compareTo(last) > 0;
         }
 
+        /** Sources mostly have the same names: a long run is merged at once, and never sorted. */
+        private void endRun() {
+            if (runStart == 0) {
+                sorted = names.size();
+            } else if (runStart == sorted && 2 * (names.size() - runStart) >= sorted) {
+                shorten();
+            }
+            runStart = names.size();
+            runBytes = 0;
+        }
+
+        /** Merges the names that were added into the sorted ones, as far as the page takes them. */
         private void shorten() {
-            List<T> first = new ArrayList<>();
-            List<T> sorted = sortedBytes == bytes ? names : sorting.apply(names);
-            T before = null;
+            List<T> own = runStart == 0 ? names : names.subList(0, sorted);
+            List<T> added = names.subList(own.size(), names.size());
+            if (runStart > own.size()) {
+                added = distinct(sorting.apply(new ArrayList<>(added)));
+            }
+            names = new ArrayList<>(Math.max(own.size(), added.size()));
             bytes = 0;
-            for (T name : sorted) {
-                if (isLeftOut(name)) {
+            for (int left = 0, right = 0; left < own.size() || right < added.size(); ) {
+                int order =
+                        left < own.size() && right < added.size()
+                                ? own.get(left).compareTo(added.get(right))
+                                : Boolean.compare(left == own.size(), right == added.size());
+                if (!keep(order <= 0 ? own.get(left) : added.get(right))) {
                     break;
                 }
-                if (before == null || name.compareTo(before) != 0) {
-                    if (bytes >= wanted.bytesMax()) {
-                        last = before;
-                        break;
-                    }
-                    first.add(name);
-                    bytes += name.heapBytes();
-                    before = name;
+                left += order <= 0 ? 1 : 0;
+                right += order >= 0 ? 1 : 0;
+            }
+            sorted = names.size();
+            runStart = 0;
+            runBytes = bytes;
+        }
+
+        /** Returns false if the page ends before the name. */
+        private boolean keep(T name) {
+            if (isLeftOut(name)) {
+                return false;
+            }
+            if (bytes >= wanted.bytesMax()) {
+                last = names.getLast();
+                return false;
+            }
+            names.add(name);
+            bytes += name.heapBytes();
+            return true;
+        }
+
+        private static <T extends Name<T>> List<T> distinct(List<T> sorted) {
+            List<T> distinct = new ArrayList<>(sorted.size());
+            for (T name : sorted) {
+                if (distinct.isEmpty() || name.compareTo(distinct.getLast()) != 0) {
+                    distinct.add(name);
                 }
             }
-            names = first;
-            sortedBytes = bytes;
+            return distinct;
         }
 
         /** The part of the page that is taken, up to 1; may sort what was added. */

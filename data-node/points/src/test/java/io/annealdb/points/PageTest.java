@@ -1,12 +1,14 @@
 package io.annealdb.points;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -22,6 +24,21 @@ class PageTest {
             page.add(value);
         } while (!page.isLeftOut(value));
         assertThat(page.build().names()).hasSize(read - 1);
+    }
+
+    /** As the files of an index and the nodes of a cluster give them. */
+    @Test
+    void sortedListsAreMergedWithoutSorting() {
+        List<TagValue> all =
+                IntStream.range(100, 200).mapToObj(at -> new TagValue("m", "id", "" + at)).toList();
+        Page.Builder<TagValue> page =
+                new Page.Builder<>(Page.Wanted.<TagValue>all(), _ -> fail("names were sorted"));
+
+        for (List<TagValue> part : List.of(all.subList(20, 90), all.subList(0, 60), all, all)) {
+            page.add(new Page<>(part, false));
+        }
+
+        assertThat(page.build().names()).isEqualTo(all);
     }
 
     /** Each of some lists is read in pages of its own, and these make pages of all lists. */

@@ -5,6 +5,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -54,6 +55,13 @@ public interface NameSource {
     default SortedMap<String, SortedSet<String>> tagKeys(
             SeriesPredicate predicate, MeasurementRange range) {
         return tagKeys(predicate);
+    }
+
+    /** The same of all measurements together. */
+    default SortedSet<String> allTags(SeriesPredicate predicate) {
+        SortedSet<String> all = new TreeSet<>();
+        tagKeys(predicate).values().forEach(all::addAll);
+        return all;
     }
 
     /**

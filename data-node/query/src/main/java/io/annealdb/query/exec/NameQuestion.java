@@ -79,6 +79,19 @@ public sealed interface NameQuestion<A> extends Question<A> {
         }
     }
 
+    /** As {@link TagKeys}, for a caller who needs only the union over all measurements. */
+    record AllTags(SeriesPredicate where) implements NameQuestion<SortedSet<String>> {
+        @Override
+        public SortedSet<String> answer(NameSource names) {
+            return names.allTags(where);
+        }
+
+        @Override
+        public SortedSet<String> ofNothing() {
+            return Collections.emptySortedSet();
+        }
+    }
+
     /**
      * The values that series which match have.
      *

@@ -28,7 +28,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
@@ -125,8 +124,9 @@ final class SchemaReader implements AutoCloseable {
 
     private SortedSet<String> everyTagIn(List<Place> places) {
         SortedSet<String> tags = new TreeSet<>();
-        tagKeys(places, open::askMerged)
-                .forEachRemaining(measurement -> tags.addAll(measurement.getValue()));
+        for (Place place : places) {
+            open.askMerged(place.shards, new NameQuestion.AllTags(place.series), tags::addAll);
+        }
         return tags;
     }
 
@@ -168,25 +168,13 @@ final class SchemaReader implements AutoCloseable {
 
     /** By measurement: the tags of series that match. */
     Iterator<Map.Entry<String, SortedSet<String>>> tagKeys(List<Source.Measurement> sources) {
-        return tagKeys(matching(sources), names::ask);
-    }
-
-    /** Asks shards for tags, of all times or of some. */
-    private interface TagSource {
-        void ask(
-                List<ShardSource> shards,
-                NameQuestion.TagKeys question,
-                Consumer<SortedMap<String, SortedSet<String>>> each);
-    }
-
-    private Iterator<Map.Entry<String, SortedSet<String>>> tagKeys(
-            List<Place> places, TagSource source) {
+        List<Place> places = matching(sources);
         return new MeasurementPages<SortedSet<String>>(
                 context,
                 range -> new MeasurementPage<>(range, Set::size, SchemaReader::union),
                 page -> {
                     for (Place place : places) {
-                        source.ask(
+                        names.ask(
                                 place.shards,
                                 new NameQuestion.TagKeys(place.series, page.range()),
                                 page::addAll);

@@ -48,6 +48,11 @@ final class HeadView implements SeriesSet {
     }
 
     @Override
+    public Object identity() {
+        return head.identity();
+    }
+
+    @Override
     public RoaringBitmap numbers() {
         return numbers;
     }

@@ -9,9 +9,12 @@ final class JoinChoice {
     /** The sample costs one part in so many of a join. */
     private static final int SAMPLE_SHARE = 8;
 
-    private final FirstValues page;
-    private final double fillBefore;
+    /** A join for one part in so many of what the keys of a full page cost needs no sample. */
+    private static final int CHEAP_SHARE = 2;
 
+    private final FirstValues page;
+
+    private double fillBefore;
     private long joinCost;
     private long budget;
     private boolean sampled;
@@ -19,14 +22,25 @@ final class JoinChoice {
     private int added;
 
     /**
-     * @param separateCost of all measurements one by one, at most
+     * @param separateMin the cost of all measurements one by one, at least
+     * @param separateMax and at most
      */
-    JoinChoice(FirstValues page, long separateCost, long joinCost) {
-        boolean mayJoin = joinCost < separateCost;
+    JoinChoice(FirstValues page, long separateMin, long separateMax, long joinCost) {
         this.page = page;
         this.joinCost = joinCost;
-        this.fillBefore = mayJoin ? page.fill() : 0;
-        this.budget = mayJoin ? Math.ceilDiv(joinCost, SAMPLE_SHARE) : Long.MAX_VALUE;
+        if (joinCost < Math.min(separateMin, keysCost(page) / CHEAP_SHARE)) {
+            this.sampled = true;
+        } else if (joinCost < separateMax) {
+            this.fillBefore = page.fill();
+            this.budget = Math.ceilDiv(joinCost, SAMPLE_SHARE);
+        } else {
+            this.budget = Long.MAX_VALUE;
+        }
+    }
+
+    /** Of a key for each value that the page has room for. */
+    private static long keysCost(FirstValues page) {
+        return Math.min(page.capacity(), Integer.MAX_VALUE) * SubsetNames.KEY_COST;
     }
 
     /** After a measurement was added by itself. */
@@ -42,8 +56,7 @@ final class JoinChoice {
     private void weighSample() {
         double fill = page.fill();
         // To fill the page, a join makes and sorts values for about what their keys would cost.
-        long fillingCost =
-                joinCost + Math.min(page.capacity(), Integer.MAX_VALUE) * SubsetNames.KEY_COST;
+        long fillingCost = joinCost + keysCost(page);
         if (fill == 1 || cost * (1 - fill) < fillingCost * (fill - fillBefore)) {
             joinCost = fillingCost;
             budget += fill == 1 ? 0 : fillingCost;
@@ -56,6 +69,6 @@ final class JoinChoice {
 
     /** Whether so many more measurements cost more one by one. */
     boolean joins(int measurements) {
-        return cost * measurements > joinCost * added;
+        return budget == 0 || cost * measurements > joinCost * added;
     }
 }

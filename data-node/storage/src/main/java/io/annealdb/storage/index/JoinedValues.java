@@ -35,9 +35,10 @@ final class JoinedValues {
      *
      * @return of how many measurements, from the first; the others are left to the caller
      */
-    int addAll(SeriesSet set, RoaringBitmap some, String[] tags) {
+    int addAll(SeriesSet set, MeasurementTables tables, RoaringBitmap some, String[] tags) {
         MeasurementJoin.forEachRange(
                 set,
+                tables,
                 some,
                 measurements,
                 join -> {

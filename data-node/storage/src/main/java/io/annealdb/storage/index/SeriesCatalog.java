@@ -10,6 +10,7 @@ import io.annealdb.points.TagValue;
 import io.annealdb.storage.series.DamagedSeriesException;
 import io.annealdb.storage.series.KeyVisitor;
 import io.annealdb.storage.series.PatternMatches;
+import io.annealdb.storage.series.PostingsCache;
 import io.annealdb.storage.series.Selection;
 import io.annealdb.storage.series.SeriesFile;
 import io.annealdb.storage.series.SeriesSet;
@@ -41,14 +42,16 @@ public final class SeriesCatalog {
     private final Object lock;
     private final SeriesNumbers numbers;
     private final GoneSeries gone;
+    private final MeasurementTables tables;
     private final PatternMatches matches = new PatternMatches();
     private final RecentSelections recent;
     private final RecentKeys recentKeys = new RecentKeys();
 
-    SeriesCatalog(Object lock, SeriesNumbers numbers, GoneSeries gone) {
+    SeriesCatalog(Object lock, SeriesNumbers numbers, GoneSeries gone, PostingsCache cache) {
         this.lock = lock;
         this.numbers = numbers;
         this.gone = gone;
+        this.tables = new MeasurementTables(cache);
         this.recent = new RecentSelections(numbers);
     }
 
@@ -256,6 +259,13 @@ public final class SeriesCatalog {
         return grouping.finish();
     }
 
+    /** The tags that any of some series has. */
+    public SortedSet<String> allTags(RoaringBitmap some) {
+        SortedSet<String> tags = new TreeSet<>();
+        forEachSetOf(some, set -> new SubsetTags(set, tables, some).addAll(tags));
+        return tags;
+    }
+
     /** The tags that some series of one measurement have. */
     public SortedSet<String> tagKeysOf(String measurement, RoaringBitmap some) {
         SortedSet<String> tags = new TreeSet<>();
@@ -278,7 +288,7 @@ public final class SeriesCatalog {
         names.forEach(name -> found.put(name, new TreeSet<>()));
         boolean all = range.after() == null && names.size() < range.max();
         RoaringBitmap wanted = all ? some : seriesOf(List.copyOf(names), some);
-        forEachSetOf(wanted, set -> new SubsetTags(set, wanted).addTo(found));
+        forEachSetOf(wanted, set -> new SubsetTags(set, tables, wanted).addTo(found));
         return ImmutableSortedMap.copyOf(found);
     }
 
@@ -327,12 +337,13 @@ public final class SeriesCatalog {
             Page.Wanted<TagValue> wanted,
             long valuesMax) {
         FirstValues page = new FirstValues(wanted, valuesMax);
-        forEachSetOf(some, set -> new SubsetValues(set, some, keys, page).addAll(measurement));
+        forEachSetOf(
+                some, set -> new SubsetValues(set, tables, some, keys, page).addAll(measurement));
         return page.build();
     }
 
     private void forEachSubset(RoaringBitmap some, Consumer<SubsetNames> question) {
-        forEachSetOf(some, set -> question.accept(new SubsetNames(set, some)));
+        forEachSetOf(some, set -> question.accept(new SubsetNames(set, tables, some)));
     }
 
     private void forEachSetOf(RoaringBitmap some, Consumer<SeriesSet> question) {

@@ -14,6 +14,7 @@ final class SeriesHead implements SeriesSet {
     /** Of keys that count as one series. */
     private static final int USUAL_KEY_BYTES = 256;
 
+    private final Object identity = new Object();
     private final int first;
     private final KeyTable keys = new KeyTable();
     private final Postings postings = new Postings();
@@ -74,6 +75,11 @@ final class SeriesHead implements SeriesSet {
 
     KeysInMemory keys() {
         return keys.keys(first);
+    }
+
+    @Override
+    public Object identity() {
+        return identity;
     }
 
     @Override

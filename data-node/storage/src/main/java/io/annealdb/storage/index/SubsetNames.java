@@ -4,6 +4,7 @@ import io.annealdb.storage.series.Names;
 import io.annealdb.storage.series.SeriesSet;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import org.roaringbitmap.RoaringBitmap;
@@ -22,15 +23,20 @@ final class SubsetNames {
     /** And so do one key and the postings of its measurement, each read by itself. */
     private static final int SAMPLE_COST = 4 * KEY_COST;
 
+    /** Passing over a name costs about as much as looking so many series up in a table. */
+    private static final int TABLE_SERIES_PER_NAME = 8;
+
     /** So many measurements show how many there are. */
     private static final int SAMPLED = 16;
 
     private final SeriesSet set;
+    private final MeasurementTables tables;
     private final RoaringBitmap some;
     private final long size;
 
-    SubsetNames(SeriesSet set, RoaringBitmap some) {
+    SubsetNames(SeriesSet set, MeasurementTables tables, RoaringBitmap some) {
         this.set = set;
+        this.tables = tables;
         this.some = some;
         this.size = RoaringBitmap.andCardinality(some, set.numbers());
     }
@@ -50,6 +56,15 @@ final class SubsetNames {
                                 (long) names.size() * POSTINGS_COST_MAX);
         if (size * KEY_COST < namesCost) {
             forEachOfKeys(visitor);
+            return;
+        }
+        Optional<MeasurementTable> table = tables.cached(set);
+        if (table.isPresent() && size == all) {
+            table.get().forEachName(visitor);
+            return;
+        }
+        if (table.isPresent() && size / TABLE_SERIES_PER_NAME < namesCost) {
+            table.get().forEachName(RoaringBitmap.and(some, set.numbers()), visitor);
             return;
         }
         boolean mayBeFew = 2 * size < all && namesCost > SAMPLED * SAMPLE_COST;

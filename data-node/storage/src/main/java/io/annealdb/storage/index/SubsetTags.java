@@ -21,12 +21,33 @@ final class SubsetTags {
     /** With more tags, a key of each measurement is read first. */
     private static final int TRIED_TAGS_MAX = 16;
 
+    /** A series is taken to have at most so many tags. */
+    private static final int USUAL_TAGS = 8;
+
     private final SeriesSet set;
+    private final MeasurementTables tables;
     private final RoaringBitmap some;
 
-    SubsetTags(SeriesSet set, RoaringBitmap some) {
+    SubsetTags(SeriesSet set, MeasurementTables tables, RoaringBitmap some) {
         this.set = set;
+        this.tables = tables;
         this.some = some;
+    }
+
+    /** Adds the tags of all measurements together: by the keys of few series, else tag by tag. */
+    void addAll(Set<String> tags) {
+        long size = RoaringBitmap.andCardinality(some, set.numbers());
+        if (size == set.numbers().getLongCardinality()) {
+            tags.addAll(set.tags());
+        } else if (size * SubsetNames.PARSED_KEY_COST < (long) set.tags().size() * PAIR_COST) {
+            set.forEach(some, key -> tags.addAll(key.tags().keySet()));
+        } else {
+            for (String tag : set.tags()) {
+                if (!tags.contains(tag) && set.anyHasTag(some, tag)) {
+                    tags.add(tag);
+                }
+            }
+        }
     }
 
     /**
@@ -43,9 +64,10 @@ final class SubsetTags {
         long keysCost = size * SubsetNames.PARSED_KEY_COST;
         long pairsCost = Math.min(size, tags.size()) * tagCount * PAIR_COST;
         long joinCost =
-                tags.size() > MeasurementJoin.MEASUREMENTS_MAX
+                tags.size() > MeasurementTable.MEASUREMENTS_MAX
                         ? Long.MAX_VALUE
-                        : MeasurementJoin.cost(set, tagCount, size, tagCount);
+                        : MeasurementJoin.cost(
+                                set, tables, tagCount, size * Math.min(tagCount, USUAL_TAGS));
         if (joinCost < Math.min(keysCost, pairsCost)) {
             addJoined(List.copyOf(tags.keySet()), List.copyOf(tags.values()));
         } else if (keysCost < pairsCost) {
@@ -58,6 +80,7 @@ final class SubsetTags {
     private void addJoined(List<String> measurements, List<Set<String>> tags) {
         MeasurementJoin.forEachRange(
                 set,
+                tables,
                 some,
                 measurements,
                 join -> {
@@ -79,7 +102,7 @@ final class SubsetTags {
 
     private void addOfPairs(Function<String, Set<String>> tagsOf) {
         Set<String> measurements = new LinkedHashSet<>();
-        new SubsetNames(set, some)
+        new SubsetNames(set, tables, some)
                 .forEachMeasurement(
                         null,
                         name -> {

@@ -44,6 +44,7 @@ final class SubsetValues {
     private static final int FOUND_TAGS_MAX = 16;
 
     private final SeriesSet set;
+    private final MeasurementTables tables;
     private final RoaringBitmap some;
     private final Set<String> wanted;
     private final TagValue after;
@@ -54,8 +55,14 @@ final class SubsetValues {
 
     private final int keyCost;
 
-    SubsetValues(SeriesSet set, RoaringBitmap some, Set<String> wanted, FirstValues page) {
+    SubsetValues(
+            SeriesSet set,
+            MeasurementTables tables,
+            RoaringBitmap some,
+            Set<String> wanted,
+            FirstValues page) {
         this.set = set;
+        this.tables = tables;
         this.some = some;
         this.wanted = wanted;
         this.after = page.after();
@@ -78,35 +85,34 @@ final class SubsetValues {
             add(only.get(), valuesCost);
             return;
         }
-        RoaringBitmap tagged = withAnyTag();
-        JoinChoice choice = choice(tagged.getLongCardinality(), valuesCost);
+        // Most measurements may have none of the tags.
+        SeriesUnion withAnyTag = new SeriesUnion();
+        long postings = 0;
+        for (String tag : tags) {
+            RoaringBitmap having = set.values(tag).ofAll();
+            withAnyTag.add(having, some);
+            postings += having.getLongCardinality();
+        }
+        RoaringBitmap tagged = withAnyTag.finish(some);
+        JoinChoice choice = choice(tagged.getLongCardinality(), postings, valuesCost);
         List<String> others = addFirst(tagged, choice, valuesCost);
         others.removeIf(this::isLeftOut);
         others.sort(null);
         int joined =
                 choice.joins(others.size())
-                        ? new JoinedValues(others, page).addAll(set, tagged, tags)
+                        ? new JoinedValues(others, page).addAll(set, tables, tagged, tags)
                         : 0;
         others.subList(joined, others.size()).forEach(name -> add(name, valuesCost));
     }
 
-    /** Most measurements may have none of the tags. */
-    private RoaringBitmap withAnyTag() {
-        SeriesUnion tagged = new SeriesUnion();
-        for (String tag : tags) {
-            tagged.add(set.values(tag).ofAll(), some);
-        }
-        return tagged.finish(some);
-    }
-
-    private JoinChoice choice(long series, long valuesCost) {
+    private JoinChoice choice(long series, long postings, long valuesCost) {
         long measurements = Math.min(series, set.measurements().size());
         return new JoinChoice(
                 page,
+                measurements * MEASUREMENT_COST,
                 measurements * MEASUREMENT_COST
                         + Math.min(series * keyCost, measurements * valuesCost),
-                MeasurementJoin.cost(
-                        set, valuesCost, set.numbers().getLongCardinality(), tags.length));
+                MeasurementJoin.cost(set, tables, valuesCost, postings));
     }
 
     /**
@@ -124,14 +130,14 @@ final class SubsetValues {
                     int order = after == null ? 1 : name.compareTo(after.measurement());
                     if (order > 0
                             && !choice.addsNextByItself()
-                            && others.size() < MeasurementJoin.MEASUREMENTS_MAX) {
+                            && others.size() < MeasurementTable.MEASUREMENTS_MAX) {
                         others.add(name);
                     } else if (order >= 0) {
                         choice.count(add(name, valuesCost));
                     }
                     return true;
                 };
-        new SubsetNames(set, tagged).forEachMeasurement(null, visitor);
+        new SubsetNames(set, tables, tagged).forEachMeasurement(null, visitor);
         return others;
     }
 

@@ -34,6 +34,7 @@ public final class SeriesFile extends PinnedFile implements SeriesSet {
 
     private static final byte[] AFTER_COMMA = {',' + 1};
 
+    private final Object identity = new Object();
     private final FileSource source;
     private final Footer footer;
     private final SortedTable keys;
@@ -103,6 +104,11 @@ public final class SeriesFile extends PinnedFile implements SeriesSet {
             file.close();
             throw e;
         }
+    }
+
+    @Override
+    public Object identity() {
+        return identity;
     }
 
     @Override

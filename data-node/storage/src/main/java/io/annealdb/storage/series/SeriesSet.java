@@ -10,6 +10,9 @@ public interface SeriesSet {
     /** The numbers of all; not to be changed. */
     RoaringBitmap numbers();
 
+    /** The same object for all views of these series, also as they grow; it holds nothing. */
+    Object identity();
+
     /** The number of a key, -1 if it is none of these. */
     int find(SeriesKey key);
 

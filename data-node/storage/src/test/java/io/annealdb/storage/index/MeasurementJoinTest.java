@@ -7,6 +7,7 @@ import io.annealdb.points.SeriesKey;
 import io.annealdb.points.TagValue;
 import io.annealdb.storage.disk.SimulatedDirectory;
 import io.annealdb.storage.series.Names;
+import io.annealdb.storage.series.PostingsCache;
 import io.annealdb.storage.series.SeriesFile;
 import io.annealdb.storage.series.SeriesFileWriter;
 import io.annealdb.storage.series.SeriesSet;
@@ -42,6 +43,7 @@ class MeasurementJoinTest {
     private static final Set<String> TAGS = Set.of("job", "zone", "l3", "none");
 
     private final Map<Integer, SeriesKey> keys = new TreeMap<>();
+    private final MeasurementTables tables = new MeasurementTables(new PostingsCache(1 << 20));
     private int keyReads;
     private int passes;
 
@@ -132,14 +134,14 @@ class MeasurementJoinTest {
         return List.copyOf(values);
     }
 
-    private static List<TagValue> paged(
+    private List<TagValue> paged(
             SeriesSet set, RoaringBitmap some, Set<String> tags, long bytes, long valuesMax) {
         List<TagValue> values = new ArrayList<>();
         Page<TagValue> page;
         do {
             TagValue after = values.isEmpty() ? null : values.getLast();
             FirstValues first = new FirstValues(new Page.Wanted<>(after, bytes), valuesMax);
-            new SubsetValues(set, some, tags, first).addAll(Optional.empty());
+            new SubsetValues(set, tables, some, tags, first).addAll(Optional.empty());
             page = first.build();
             values.addAll(page.names());
         } while (page.more());
@@ -168,7 +170,7 @@ class MeasurementJoinTest {
         Map<String, SortedSet<String>> found = new HashMap<>();
         expected.keySet().forEach(name -> found.put(name, new TreeSet<>()));
 
-        new SubsetTags(set, some).addTo(found);
+        new SubsetTags(set, tables, some).addTo(found);
 
         assertThat(found).isEqualTo(expected);
         assertThat(keyReads).isZero();
@@ -205,7 +207,9 @@ class MeasurementJoinTest {
                 keys.values().stream().map(SeriesKey::measurement).distinct().sorted().toList();
         FirstValues page = new FirstValues(new Page.Wanted<>(null, bytes), Long.MAX_VALUE);
 
-        int joined = new JoinedValues(names, page).addAll(set, set.numbers(), new String[] {"pod"});
+        int joined =
+                new JoinedValues(names, page)
+                        .addAll(set, tables, set.numbers(), new String[] {"pod"});
 
         long bytesOfOne = PODS * new TagValue("", "", "p10").heapBytes();
         assertThat(joined).isEqualTo(bytes / bytesOfOne);
@@ -222,11 +226,78 @@ class MeasurementJoinTest {
                 keys.values().stream().limit(count).map(SeriesKey::measurement).toList();
         List<String> visited = new ArrayList<>();
 
-        new SubsetNames(set, set.measurements().ofAny(names))
+        new SubsetNames(set, tables, set.measurements().ofAny(names))
                 .forEachMeasurement(null, visited::add);
 
         assertThat(visited).containsExactlyInAnyOrderElementsOf(names);
         assertThat(keyReads).isEqualTo(keysRead);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 100", "0, 3", "1, 100", "1, 30"})
+    void theTableOfOneJoinServesLaterOnesOfOtherSeries(int gap, int percent) throws IOException {
+        SeriesSet set = set(gap);
+        paged(set, random(60), TAGS, 1 << 20, Long.MAX_VALUE);
+        RoaringBitmap some = random(percent);
+        Set<String> job = Set.of("job");
+        SortedSet<String> names = new TreeSet<>();
+        forEachKey(some, key -> names.add(key.measurement()));
+        List<String> visited = new ArrayList<>();
+        passes = 0;
+        keyReads = 0;
+
+        new SubsetNames(set, tables, some).forEachMeasurement(null, visited::add);
+
+        assertThat(visited).containsExactlyElementsOf(names);
+        assertThat(paged(set, some, job, 1 << 20, Long.MAX_VALUE)).isEqualTo(valuesOf(some, job));
+        assertThat(passes).as("over the values alone").isEqualTo(1);
+        assertThat(keyReads).isZero();
+    }
+
+    @Test
+    void aHeadThatHasGrownGetsAnotherTable() {
+        SeriesHead head = new SeriesHead(0);
+        head.add(key(1, 0));
+        HeadView earlier = new HeadView(head, this);
+        assertThat(tables.load(earlier).orElseThrow().size()).isEqualTo(1);
+        assertThat(tables.cached(new HeadView(head, this))).isPresent();
+
+        int added = head.add(key(0, 0));
+
+        HeadView later = new HeadView(head, this);
+        assertThat(tables.cached(later)).isEmpty();
+        MeasurementTable table = tables.load(later).orElseThrow();
+        assertThat(table.name(table.entryOf(added))).isEqualTo("m0");
+        assertThat(tables.load(earlier).orElseThrow().entryOf(added))
+                .isEqualTo(MeasurementTable.NONE);
+    }
+
+    @Test
+    void aTableWhoseNamesAreTooLargeIsNotCached() throws IOException {
+        SeriesSet set = set(1);
+        MeasurementTables small =
+                new MeasurementTables(
+                        new PostingsCache(2 * MeasurementTable.entryBytes(set.numbers())));
+
+        small.load(set);
+
+        assertThat(small.load(set)).isEmpty();
+        assertThat(passes).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 1", "0, 30", "0, 12000", "500, 1", "500, 30", "500, 12000"})
+    void theTagsOfAllMeasurementsAreThoseOfTheSeries(int gap, int count) throws IOException {
+        SeriesSet set = set(gap);
+        RoaringBitmap some = set.numbers().limit(count);
+        Set<String> expected = new TreeSet<>();
+        forEachKey(some, key -> expected.addAll(key.tags().keySet()));
+        Set<String> found = new TreeSet<>();
+
+        new SubsetTags(set, tables, some).addAll(found);
+
+        assertThat(found).isEqualTo(expected);
+        assertThat(passes).isZero();
     }
 
     @Test
@@ -237,7 +308,7 @@ class MeasurementJoinTest {
         FirstValues page = new FirstValues(new Page.Wanted<>(null, bytes), Long.MAX_VALUE);
         Set<String> tags = Set.of("pod", "job", "l1", "l2", "l3");
 
-        new SubsetValues(set, set.numbers(), tags, page).addAll(Optional.empty());
+        new SubsetValues(set, tables, set.numbers(), tags, page).addAll(Optional.empty());
 
         assertThat(page.build().more()).isTrue();
         assertThat(passes).isZero();
@@ -261,7 +332,7 @@ class MeasurementJoinTest {
     @Test
     void measurementsBeyondThoseOfAJoinHaveTheirValuesToo() {
         SeriesHead head = new SeriesHead(0);
-        for (int metric = 0; metric < MeasurementJoin.MEASUREMENTS_MAX + 5_000; metric++) {
+        for (int metric = 0; metric < MeasurementTable.MEASUREMENTS_MAX + 5_000; metric++) {
             SeriesKey key = SeriesKey.ofCanonical("m" + metric + ",job=j" + metric % 3);
             keys.put(head.add(key), key);
         }

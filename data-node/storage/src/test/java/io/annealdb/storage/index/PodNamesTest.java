@@ -9,6 +9,7 @@ import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.SeriesSketch;
 import io.annealdb.points.TagValue;
 import io.annealdb.storage.disk.SimulatedDirectory;
+import io.annealdb.storage.series.PostingsCache;
 import io.annealdb.storage.series.SeriesFile;
 import io.annealdb.storage.series.SeriesSet;
 import java.io.IOException;
@@ -171,7 +172,13 @@ class PodNamesTest {
                             return method.invoke(file, arguments);
                         });
         FirstValues page = new FirstValues(Page.Wanted.all(), valuesMax);
-        new SubsetValues(watched, some, Set.of("pod"), page).addAll(Optional.of("m"));
+        new SubsetValues(
+                        watched,
+                        new MeasurementTables(new PostingsCache(0)),
+                        some,
+                        Set.of("pod"),
+                        page)
+                .addAll(Optional.of("m"));
         file.unpin();
         return calls.contains("forEach") || calls.contains("forEachOf");
     }

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeSet;
 
 /**
  * The fields and tag keys of measurements, in messages. Most measurements have those of the one
@@ -41,6 +42,13 @@ final class ColumnNameMessages {
             all.add(Map.entry(each.getMeasurement(), tags));
         }
         return ImmutableSortedMap.copyOf(all);
+    }
+
+    /** Of all measurements together. */
+    static SortedSet<String> allTags(NamesReply reply) {
+        SortedSet<String> all = new TreeSet<>();
+        reply.getTagsList().forEach(each -> all.addAll(each.getNamesList()));
+        return all;
     }
 
     static void encodeFields(

@@ -91,6 +91,16 @@ final class QuestionMessages {
                                             range(request)),
                             ColumnNameMessages::encodeTags,
                             (question, parts) -> ColumnNameMessages.tags(parts.get(0))),
+                    new Form<NameQuestion.AllTags, SortedSet<String>>(
+                            NameQuestion.AllTags.class,
+                            null,
+                            false,
+                            (question, out) ->
+                                    out.setTagKeys(ReadMessages.encode(question.where()))
+                                            .setUnitesTags(true),
+                            QuestionMessages::allTags,
+                            (tags, out) -> out.addTagsBuilder().addAllNames(tags),
+                            (question, parts) -> ColumnNameMessages.allTags(parts.get(0))),
                     new Form<NameQuestion.TagValues, Page<TagValue>>(
                             NameQuestion.TagValues.class,
                             QuestionCase.TAG_VALUES,
@@ -278,6 +288,9 @@ final class QuestionMessages {
         if (request.getUnitesFields()) {
             return allFields(request);
         }
+        if (request.getUnitesTags()) {
+            return allTags(request);
+        }
         if (request.getCountsSeries()) {
             return seriesCounts(request);
         }
@@ -344,6 +357,10 @@ final class QuestionMessages {
 
     private static NameQuestion.AllFields allFields(NamesRequest request) {
         return new NameQuestion.AllFields(request.getFieldsOf());
+    }
+
+    private static NameQuestion.AllTags allTags(NamesRequest request) {
+        return new NameQuestion.AllTags(ReadMessages.predicate(request.getTagKeys()));
     }
 
     private static NameQuestion.SeriesCounts seriesCounts(NamesRequest request) {

@@ -139,12 +139,35 @@ class QuestionMessagesTest {
                 new Question.InTime<>(
                         new NameQuestion.Series(SOME, new Page.Wanted<>(null, 100)), -5, 5),
                 new Page<>(List.of(KEY), true));
+        travels(
+                new NameQuestion.AllTags(new SeriesPredicate.Every()),
+                new TreeSet<>(Set.of("a", "b")));
         travels(new NameQuestion.AllFields("cpu"), Map.of("v", Set.of(FieldType.FLOAT)));
         travels(new Question.Cost(SOME, -5, 5), new ScanCost(1, 2, 3, 4, 5));
         assertThat(sent)
                 .contains(Question.class.getPermittedSubclasses())
                 .contains(ColumnQuestion.class.getPermittedSubclasses())
                 .contains(NameQuestion.class.getPermittedSubclasses());
+    }
+
+    @Test
+    void anEarlierReleaseAnswersWithTheTagsOfEachMeasurement() {
+        NameQuestion.AllTags question = new NameQuestion.AllTags(SOME);
+        NameQuestion.TagKeys understood = new NameQuestion.TagKeys(SOME);
+        NamesRequest request = QuestionMessages.encode(new ShardId(7), question, false);
+        assertThat(QuestionMessages.decode(request.toBuilder().clearUnitesTags().build()))
+                .isEqualTo(understood);
+
+        NamesReply reply =
+                QuestionMessages.encodeAnswer(
+                        understood,
+                        new TreeMap<>(
+                                Map.of(
+                                        "cpu", new TreeSet<>(Set.of("h", "core")),
+                                        "disk", new TreeSet<>(Set.of("h", "path")))));
+
+        assertThat(QuestionMessages.decodeAnswer(question, List.of(reply)))
+                .containsExactly("core", "h", "path");
     }
 
     @Test

@@ -120,6 +120,15 @@ public abstract class IndexedNames implements NameSource {
     }
 
     @Override
+    public SortedSet<String> allTags(SeriesPredicate predicate) {
+        RoaringBitmap visible = visible(predicate);
+        return predicate
+                .onlyMeasurement()
+                .map(only -> index.catalog().tagKeysOf(only, visible))
+                .orElseGet(() -> index.catalog().allTags(visible));
+    }
+
+    @Override
     public Page<TagValue> tagValues(
             SeriesPredicate predicate, Set<String> keys, Page.Wanted<TagValue> wanted) {
         return firstTagValues(predicate, keys, wanted, Long.MAX_VALUE);

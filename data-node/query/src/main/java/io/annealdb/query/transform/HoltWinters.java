@@ -4,6 +4,7 @@ import io.annealdb.query.HeldBytes;
 import io.annealdb.query.Holding;
 import io.annealdb.query.QueryException;
 import io.annealdb.query.QueryLimits;
+import io.annealdb.query.plan.Powers;
 import java.util.ArrayList;
 import java.util.Arrays;
 
@@ -268,7 +269,7 @@ final class HoltWinters implements Transformation {
             value = (nextLevel + damping * nextTrend) * ahead;
             level = nextLevel;
             trend = nextTrend;
-            damping += Math.pow(phi, t);
+            damping += Powers.of(phi, t); // the fit magnifies a difference in the last digit
             if (season > 0) {
                 parameters[here] = nextSeason;
             }

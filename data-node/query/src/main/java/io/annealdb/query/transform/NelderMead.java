@@ -68,7 +68,9 @@ final class NelderMead {
         for (int i = 0; i <= size; i++) {
             best = values[i] < values[best] ? i : best;
         }
-        return new Minimum(function.applyAsDouble(vertices[best]), vertices[best]);
+        // Copied before the function changes it once more, as InfluxDB's forecasts have it.
+        double[] at = vertices[best].clone();
+        return new Minimum(function.applyAsDouble(vertices[best]), at);
     }
 
     private void rank() {

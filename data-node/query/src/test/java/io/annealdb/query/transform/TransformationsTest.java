@@ -139,6 +139,16 @@ class TransformationsTest {
         assertThat((Double) fit.get(9).value()).isCloseTo(3, within(0.2));
     }
 
+    /** The expected values are the answer of InfluxDB 1.6.7. */
+    @Test
+    void aForecastWithSeasonsHasInfluxDbsDigits() {
+        double[] values = {12, 31, 24, 7, 15, 36, 22, 9, 19, 41, 30, 8, 23, 44, 33, 14};
+
+        assertThat(results("holt_winters", List.of(3L, 4L), BY_TEN, values))
+                .extracting(Result::value)
+                .containsExactly(24.081639448435414, 35.124605655535255, 32.0319873071212);
+    }
+
     @Test
     void oneValueHasNoForecast() {
         assertThat(results("holt_winters", List.of(3L, 0L), BY_TEN, 1)).isEmpty();

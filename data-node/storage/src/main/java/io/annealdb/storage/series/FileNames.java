@@ -113,6 +113,9 @@ final class FileNames implements Names {
 
     @Override
     public RoaringBitmap matching(TextPattern pattern, RoaringBitmap among, Runnable step) {
+        if (matchesAll(pattern, step)) {
+            return RoaringBitmap.and(ofAll(), among);
+        }
         Map<byte[], Boolean> wholeByTerm = new TreeMap<>(Arrays::compareUnsigned);
         for (Prefix prefix : pattern.prefixes()) {
             wholeByTerm.merge(
@@ -132,6 +135,18 @@ final class FileNames implements Names {
             }
         });
         return found.finish(among);
+    }
+
+    /** Decodes no postings. Any other pattern mostly fails on one of the first names. */
+    private boolean matchesAll(TextPattern pattern, Runnable step) {
+        List<Prefix> prefixes = pattern.prefixes();
+        return prefixes.size() == 1
+                && !prefixes.getFirst().whole()
+                && prefixes.getFirst().text().isEmpty()
+                && forEachName(cursor -> {
+                    step.run();
+                    return pattern.find(cursor.key(), start.length, cursor.length());
+                });
     }
 
     @Override

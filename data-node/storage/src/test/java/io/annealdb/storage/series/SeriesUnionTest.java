@@ -3,8 +3,10 @@ package io.annealdb.storage.series;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.roaringbitmap.RoaringBitmap;
 
 class SeriesUnionTest {
@@ -33,5 +35,21 @@ class SeriesUnionTest {
         assertThat(union.finish(among).toArray())
                 .isEqualTo(RoaringBitmap.and(expected, among).toArray());
         assertThat(large.toArray()).isEqualTo(before.toArray());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {300_000, 1_000_000_000})
+    void keepsTheNumbersOutsideTheRangeOfTheFirstOnes(int span) {
+        int[] numbers =
+                IntStream.concat(
+                                random.ints(40_000, 200_000, 200_000 + span),
+                                random.ints(40_000, 0, 2 * span))
+                        .toArray();
+        SeriesUnion union = new SeriesUnion();
+
+        IntStream.of(numbers).forEach(union::accept);
+
+        assertThat(union.finish().toArray())
+                .isEqualTo(IntStream.of(numbers).sorted().distinct().toArray());
     }
 }

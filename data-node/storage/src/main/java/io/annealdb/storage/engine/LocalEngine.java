@@ -457,7 +457,7 @@ public final class LocalEngine implements Engine {
             }
         }
         seriesHeap.makeRoom();
-        seriesHeap.postings().clear();
+        seriesHeap.clearCaches();
     }
 
     @Override

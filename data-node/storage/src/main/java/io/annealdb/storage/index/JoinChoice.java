@@ -69,6 +69,6 @@ final class JoinChoice {
 
     /** Whether so many more measurements cost more one by one. */
     boolean joins(int measurements) {
-        return budget == 0 || cost * measurements > joinCost * added;
+        return budget == 0 ? measurements > 0 : cost * measurements > joinCost * added;
     }
 }

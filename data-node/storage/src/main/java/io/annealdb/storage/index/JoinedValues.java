@@ -19,6 +19,13 @@ final class JoinedValues {
     /** By ordinal, up to the last one that is not given up; null without values. */
     private final List<List<TagValue>> values;
 
+    /** By ordinal: values from this one on are not needed; null while all may be. */
+    private final TagValue[] bounds;
+
+    /** How many measurements have a bound, and the greatest that any has had. */
+    private int bounded;
+
+    private TagValue boundMax;
     private long bytes;
 
     /**
@@ -27,6 +34,7 @@ final class JoinedValues {
     JoinedValues(List<String> measurements, FirstValues page) {
         this.measurements = measurements;
         this.page = page;
+        this.bounds = new TagValue[measurements.size()];
         this.values = new ArrayList<>(Collections.nCopies(measurements.size(), null));
     }
 
@@ -61,13 +69,23 @@ final class JoinedValues {
                 .forEachPostings(
                         join.series(),
                         (value, postings) -> {
-                            join.forEachMeasurement(postings, ordinal -> add(ordinal, tag, value));
+                            if (bounded < bounds.length || isBefore(tag, value, boundMax)) {
+                                join.forEachMeasurement(
+                                        postings, ordinal -> add(ordinal, tag, value));
+                            }
                             return !values.isEmpty();
                         });
     }
 
+    /** Whatever the measurement. */
+    private static boolean isBefore(String tag, String value, TagValue bound) {
+        int order = tag.compareTo(bound.key());
+        return order < 0 || order == 0 && value.compareTo(bound.value()) < 0;
+    }
+
     private void add(int ordinal, String tag, String value) {
-        if (ordinal >= values.size()) {
+        if (ordinal >= values.size()
+                || bounds[ordinal] != null && !isBefore(tag, value, bounds[ordinal])) {
             return;
         }
         if (values.get(ordinal) == null) {
@@ -77,7 +95,7 @@ final class JoinedValues {
         ofOne.add(new TagValue(measurements.get(ordinal), tag, value));
         bytes += ofOne.getLast().heapBytes();
         if (ofOne.size() / 2 > page.valuesMax()) {
-            keepFirst(ofOne);
+            keepFirst(ordinal);
         }
         while (bytes > page.bytesMax()) {
             bytes -= bytesOf(values.removeLast());
@@ -85,11 +103,20 @@ final class JoinedValues {
     }
 
     /** A value comes once for each range of the join. */
-    private void keepFirst(List<TagValue> ofOne) {
+    private void keepFirst(int ordinal) {
+        List<TagValue> ofOne = values.get(ordinal);
         List<TagValue> kept = ofOne.stream().sorted().distinct().limit(page.valuesMax()).toList();
         bytes -= bytesOf(ofOne) - bytesOf(kept);
         ofOne.clear();
         ofOne.addAll(kept);
+        if (kept.size() == page.valuesMax()) {
+            TagValue bound = kept.getLast();
+            bounded += bounds[ordinal] == null ? 1 : 0;
+            bounds[ordinal] = bound;
+            if (boundMax == null || !isBefore(bound.key(), bound.value(), boundMax)) {
+                boundMax = bound;
+            }
+        }
     }
 
     private static long bytesOf(List<TagValue> some) {

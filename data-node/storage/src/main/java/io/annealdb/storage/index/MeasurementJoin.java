@@ -30,6 +30,9 @@ final class MeasurementJoin {
     /** Their table has 4 MiB. */
     private static final long RANGE_SERIES = 1 << 21;
 
+    /** In place of a call, for an entry that is not to be found. */
+    private static final int NEVER = Integer.MAX_VALUE;
+
     private final MeasurementTable table;
     private final RoaringBitmap series;
 
@@ -39,8 +42,11 @@ final class MeasurementJoin {
     /** By entry of the table; -1 for a measurement that is not joined. */
     private final int[] ordinals;
 
-    /** By entry: the last call of {@link #forEachMeasurement} that found it. */
+    /** By entry: the last call of {@link #forEachNewestSeries} that found it. */
     private final int[] foundBy;
+
+    /** By entry: the series that was last looked up. */
+    private final int[] newest;
 
     /** The entries that this call has found. */
     private final int[] found;
@@ -58,10 +64,13 @@ final class MeasurementJoin {
         this.wanted = all ? null : new WantedNumbers(series);
         this.ordinals = new int[1 + table.size()];
         this.foundBy = new int[1 + table.size()];
+        this.newest = new int[1 + table.size()];
         this.found = new int[table.size()];
         for (int entry = 1; entry <= table.size(); entry++) {
             ordinals[entry] = ordinalsByName.getOrDefault(table.name(entry), -1);
+            foundBy[entry] = ordinals[entry] < 0 ? NEVER : 0;
         }
+        foundBy[MeasurementTable.NONE] = NEVER;
     }
 
     /**
@@ -82,9 +91,9 @@ final class MeasurementJoin {
         }
         Map<String, Integer> ordinals = HashMap.newHashMap(measurements.size());
         measurements.forEach(name -> ordinals.put(name, ordinals.size()));
+        boolean all = left.getLongCardinality() == set.numbers().getLongCardinality();
         Optional<MeasurementTable> whole = tables.load(set);
         if (whole.isPresent()) {
-            boolean all = left.getLongCardinality() == set.numbers().getLongCardinality();
             work.accept(new MeasurementJoin(whole.get(), left, all, ordinals));
             return;
         }
@@ -94,7 +103,7 @@ final class MeasurementJoin {
             RoaringBitmap series = RoaringBitmap.and(left, range);
             MeasurementTable table =
                     MeasurementTable.of(set, series, ordinals::containsKey).orElseThrow();
-            work.accept(new MeasurementJoin(table, series, false, ordinals));
+            work.accept(new MeasurementJoin(table, series, all, ordinals));
             left.andNot(range);
         }
     }
@@ -127,19 +136,28 @@ final class MeasurementJoin {
      * Visits, once, the ordinal of each measurement that has a series of this range in postings.
      */
     void forEachMeasurement(Names.Postings postings, IntConsumer visitor) {
-        foundBy[MeasurementTable.NONE] = ++calls;
+        forEachNewestSeries(postings, (ordinal, _) -> visitor.accept(ordinal));
+    }
+
+    /** Receives the ordinal of a measurement, and the number of one of its series. */
+    interface SeriesVisitor {
+        void visit(int ordinal, int number);
+    }
+
+    /** The same with the greatest of its series in these postings, be that one joined or not. */
+    void forEachNewestSeries(Names.Postings postings, SeriesVisitor visitor) {
+        calls++;
         foundCount = 0;
         postings.forEach(this::find);
         for (int at = 0; at < foundCount; at++) {
-            if (ordinals[found[at]] >= 0) {
-                visitor.accept(ordinals[found[at]]);
-            }
+            visitor.visit(ordinals[found[at]], newest[found[at]]);
         }
     }
 
     private void find(int number) {
         int entry = table.entryOf(number);
-        if (foundBy[entry] != calls && (wanted == null || wanted.has(number))) {
+        newest[entry] = number; // postings ascend
+        if (foundBy[entry] < calls && (wanted == null || wanted.has(number))) {
             foundBy[entry] = calls;
             found[foundCount++] = entry;
         }

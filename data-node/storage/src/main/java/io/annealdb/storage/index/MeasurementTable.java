@@ -154,9 +154,15 @@ final class MeasurementTable {
         for (char[] page : pages) {
             bytes += page == null ? 0 : Character.BYTES * PAGE_SERIES;
         }
-        for (String name : names) {
-            bytes += NAME_BYTES + (long) Character.BYTES * name.length();
-        }
-        return bytes;
+        return bytes + namesBytes(names);
+    }
+
+    /** Heap of some names in a list, about. */
+    static long namesBytes(List<String> names) {
+        return names.stream().mapToLong(MeasurementTable::nameBytes).sum();
+    }
+
+    static long nameBytes(String name) {
+        return NAME_BYTES + name.length();
     }
 }

@@ -38,8 +38,7 @@ final class MeasurementTables {
             return known.get().table;
         }
         long bytesMax = cache.bytesMax() / CACHE_SHARE;
-        if (set.measurements().size() > MeasurementTable.MEASUREMENTS_MAX
-                || MeasurementTable.entryBytes(set.numbers()) > bytesMax) {
+        if (MeasurementTable.entryBytes(set.numbers()) > bytesMax) {
             return Optional.empty();
         }
         Optional<MeasurementTable> table = MeasurementTable.of(set, set.numbers(), _ -> true);

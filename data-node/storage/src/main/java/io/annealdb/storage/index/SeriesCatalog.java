@@ -10,7 +10,6 @@ import io.annealdb.points.TagValue;
 import io.annealdb.storage.series.DamagedSeriesException;
 import io.annealdb.storage.series.KeyVisitor;
 import io.annealdb.storage.series.PatternMatches;
-import io.annealdb.storage.series.PostingsCache;
 import io.annealdb.storage.series.Selection;
 import io.annealdb.storage.series.SeriesFile;
 import io.annealdb.storage.series.SeriesSet;
@@ -43,15 +42,17 @@ public final class SeriesCatalog {
     private final SeriesNumbers numbers;
     private final GoneSeries gone;
     private final MeasurementTables tables;
+    private final TagSummaries summaries;
     private final PatternMatches matches = new PatternMatches();
     private final RecentSelections recent;
     private final RecentKeys recentKeys = new RecentKeys();
 
-    SeriesCatalog(Object lock, SeriesNumbers numbers, GoneSeries gone, PostingsCache cache) {
+    SeriesCatalog(Object lock, SeriesNumbers numbers, GoneSeries gone, SeriesHeap heap) {
         this.lock = lock;
         this.numbers = numbers;
         this.gone = gone;
-        this.tables = new MeasurementTables(cache);
+        this.tables = new MeasurementTables(heap.postings());
+        this.summaries = new TagSummaries(heap.summaries(), tables);
         this.recent = new RecentSelections(numbers);
     }
 
@@ -288,7 +289,17 @@ public final class SeriesCatalog {
         names.forEach(name -> found.put(name, new TreeSet<>()));
         boolean all = range.after() == null && names.size() < range.max();
         RoaringBitmap wanted = all ? some : seriesOf(List.copyOf(names), some);
-        forEachSetOf(wanted, set -> new SubsetTags(set, tables, wanted).addTo(found));
+        forEachSetOf(
+                wanted,
+                set -> {
+                    RoaringBitmap left =
+                            set instanceof SeriesFile
+                                    ? summaries.addTags(set, wanted, found)
+                                    : wanted;
+                    if (!left.isEmpty()) {
+                        new SubsetTags(set, tables, left).addTo(found);
+                    }
+                });
         return ImmutableSortedMap.copyOf(found);
     }
 
@@ -319,7 +330,14 @@ public final class SeriesCatalog {
     public SortedSet<String> measurements(
             RoaringBitmap some, MeasurementRange range, Predicate<String> wanted) {
         FirstNames first = new FirstNames(range, wanted);
-        forEachSubset(some, subset -> subset.forEachMeasurement(first.after(), first));
+        forEachSetOf(
+                some,
+                set -> {
+                    if (!(set instanceof SeriesFile
+                            && summaries.listsMeasurements(set, some, first))) {
+                        new SubsetNames(set, tables, some).forEachMeasurement(first.after(), first);
+                    }
+                });
         return first.sorted();
     }
 
@@ -338,7 +356,16 @@ public final class SeriesCatalog {
             long valuesMax) {
         FirstValues page = new FirstValues(wanted, valuesMax);
         forEachSetOf(
-                some, set -> new SubsetValues(set, tables, some, keys, page).addAll(measurement));
+                some,
+                set -> {
+                    RoaringBitmap left =
+                            set instanceof SeriesFile && measurement.isEmpty()
+                                    ? summaries.addValues(set, some, keys, page)
+                                    : some;
+                    if (!left.isEmpty()) {
+                        new SubsetValues(set, tables, left, keys, page).addAll(measurement);
+                    }
+                });
         return page.build();
     }
 

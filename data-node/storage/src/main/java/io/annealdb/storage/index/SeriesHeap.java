@@ -21,6 +21,9 @@ public final class SeriesHeap {
     /** Of the whole heap, beside the limit. */
     private static final int POSTINGS_SHARE = 64;
 
+    /** And for what is known of the names in files; large postings would evict that. */
+    private static final int SUMMARIES_SHARE = 128;
+
     /** The same for the groups of scans, and the keys that they have unpacked from block files. */
     private static final int SCAN_KEYS_SHARE = 32;
 
@@ -28,6 +31,8 @@ public final class SeriesHeap {
             new Semaphore(Ints.saturatedCast(Runtime.getRuntime().maxMemory() / SCAN_KEYS_SHARE));
     private final PostingsCache postings =
             new PostingsCache(Runtime.getRuntime().maxMemory() / POSTINGS_SHARE);
+    private final PostingsCache summaries =
+            new PostingsCache(Runtime.getRuntime().maxMemory() / SUMMARIES_SHARE);
     private final long bytesMax;
     private final AtomicLong bytes = new AtomicLong();
     private final List<Runnable> holders = new CopyOnWriteArrayList<>();
@@ -56,6 +61,16 @@ public final class SeriesHeap {
 
     public PostingsCache postings() {
         return postings;
+    }
+
+    PostingsCache summaries() {
+        return summaries;
+    }
+
+    /** Gives back the heap of what can be read again. */
+    public void clearCaches() {
+        postings.clear();
+        summaries.clear();
     }
 
     Semaphore scanKeyBytes() {

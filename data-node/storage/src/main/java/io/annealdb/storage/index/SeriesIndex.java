@@ -77,7 +77,7 @@ public final class SeriesIndex implements Closeable {
         this.scheduler = scheduler;
 
         this.numbers = new SeriesNumbers(options.seriesTableBytesMax(), metrics);
-        this.catalog = new SeriesCatalog(this, numbers, gone, heap.postings());
+        this.catalog = new SeriesCatalog(this, numbers, gone, heap);
         this.packer = new SeriesPacker(this, numbers, gone, directory, folder, options.limits());
         this.admission = new SeriesAdmission(heap, numbers, gone, metrics);
         this.schedule =

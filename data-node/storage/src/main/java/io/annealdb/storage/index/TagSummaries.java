@@ -1,0 +1,238 @@
+package io.annealdb.storage.index;
+
+import com.google.common.collect.ImmutableSortedSet;
+import io.annealdb.points.TagValue;
+import io.annealdb.storage.series.Names;
+import io.annealdb.storage.series.PostingsCache;
+import io.annealdb.storage.series.SeriesSet;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.roaringbitmap.RoaringBitmap;
+
+/**
+ * Lists the tags or values of many series of a file by a {@link TagSummary}. These are cached, as
+ * are its measurements: the cost goes with the names then, and not with the series. For any thread.
+ */
+final class TagSummaries {
+    /** One entry takes at most one part in so many of the cache. */
+    private static final int CACHE_SHARE = 4;
+
+    /** To find the series of more than one in so many measurements costs more than it saves. */
+    private static final int UNCERTAIN_SHARE = 8;
+
+    /** For less than one part in so many of a file's series, no summary is read. */
+    private static final int SERIES_SHARE = 8;
+
+    /**
+     * @param tags whose values it has, sorted; none for a summary of all tags
+     */
+    private record Key(Object file, List<String> tags) {}
+
+    /**
+     * @param summary empty if it is too large
+     */
+    private record Entry(Optional<TagSummary> summary) {}
+
+    /**
+     * @param names sorted; none if they are too many
+     */
+    private record Measurements(List<String> names) {}
+
+    private final PostingsCache cache;
+    private final MeasurementTables tables;
+
+    TagSummaries(PostingsCache cache, MeasurementTables tables) {
+        this.cache = cache;
+        this.tables = tables;
+    }
+
+    /**
+     * Visits the measurements of a file, if some series include all of its own.
+     *
+     * @param file a set that does not change
+     * @return false if it has visited none
+     */
+    boolean listsMeasurements(SeriesSet file, RoaringBitmap some, Names.Visitor visitor) {
+        List<String> names =
+                RoaringBitmap.andNotCardinality(file.numbers(), some) == 0
+                        ? measurements(file)
+                        : List.of();
+        for (String name : names) {
+            if (!visitor.name(name)) {
+                break;
+            }
+        }
+        return !names.isEmpty();
+    }
+
+    /**
+     * Adds the values that some series are known to have.
+     *
+     * @param file a set that does not change
+     * @return the series whose values are left to the caller; not to be changed
+     */
+    RoaringBitmap addValues(
+            SeriesSet file, RoaringBitmap some, Set<String> wanted, FirstValues page) {
+        List<String> tags = wanted.stream().filter(file.tags()::contains).sorted().toList();
+        if (tags.isEmpty() || page.valuesMax() < Long.MAX_VALUE) {
+            return some; // a limit ends each measurement after a few of its keys or postings
+        }
+        return forEachKnown(
+                file,
+                some,
+                tags,
+                value -> {
+                    page.add(value);
+                    return !page.isLeftOut(value);
+                });
+    }
+
+    /**
+     * The same for their tags.
+     *
+     * @param tags to be added to; has each measurement of these series
+     */
+    RoaringBitmap addTags(SeriesSet file, RoaringBitmap some, Map<String, SortedSet<String>> tags) {
+        return forEachKnown(
+                file,
+                some,
+                List.of(),
+                tag -> {
+                    tags.computeIfAbsent(tag.measurement(), _ -> new TreeSet<>()).add(tag.key());
+                    return true;
+                });
+    }
+
+    private RoaringBitmap forEachKnown(
+            SeriesSet file, RoaringBitmap some, List<String> tags, Predicate<TagValue> visitor) {
+        long size = RoaringBitmap.andCardinality(some, file.numbers());
+        long all = file.numbers().getLongCardinality();
+        List<String> measurements = SERIES_SHARE * size > all ? measurements(file) : List.of();
+        Optional<TagSummary> summary =
+                measurements.isEmpty() ? Optional.empty() : load(file, measurements, tags);
+        if (summary.isEmpty()) {
+            return some;
+        }
+
+        BitSet skipped = size == all ? new BitSet() : summary.get().uncertainFor(some);
+        List<String> uncertain = present(file, some, measurements, skipped);
+        if (UNCERTAIN_SHARE * uncertain.size() > measurements.size()) {
+            return some;
+        }
+        summary.get().forEach(measurements, skipped, visitor);
+        RoaringBitmap left = file.measurements().ofAny(uncertain);
+        left.and(some);
+        return left;
+    }
+
+    /** Of many measurements, leaves out those without any of the series, as FROM may have done. */
+    private List<String> present(
+            SeriesSet file, RoaringBitmap some, List<String> measurements, BitSet ordinals) {
+        Set<String> names =
+                ordinals.stream().mapToObj(measurements::get).collect(Collectors.toSet());
+        if (UNCERTAIN_SHARE * names.size() <= measurements.size()) {
+            return List.copyOf(names);
+        }
+        List<String> present = new ArrayList<>();
+        new SubsetNames(file, tables, some)
+                .forEachMeasurement(
+                        null,
+                        name -> {
+                            if (names.contains(name)) {
+                                present.add(name);
+                            }
+                            return true;
+                        });
+        return present;
+    }
+
+    private List<String> measurements(SeriesSet file) {
+        Optional<Measurements> known = cache.find(file.identity(), Measurements.class);
+        if (known.isPresent()) {
+            return known.get().names;
+        }
+        List<String> names = readMeasurements(file);
+        cache.put(file.identity(), new Measurements(names), MeasurementTable.namesBytes(names));
+        return names;
+    }
+
+    private List<String> readMeasurements(SeriesSet file) {
+        List<String> names = new ArrayList<>();
+        long[] bytes = {0};
+        BooleanSupplier fit =
+                () ->
+                        bytes[0] <= cache.bytesMax() / CACHE_SHARE
+                                && names.size() <= MeasurementTable.MEASUREMENTS_MAX;
+        file.measurements()
+                .forEachPostings(
+                        file.numbers(),
+                        (name, _) -> {
+                            names.add(name);
+                            bytes[0] += MeasurementTable.nameBytes(name);
+                            return fit.getAsBoolean();
+                        });
+        return fit.getAsBoolean() ? ImmutableSortedSet.copyOf(names).asList() : List.of();
+    }
+
+    private Optional<TagSummary> load(
+            SeriesSet file, List<String> measurements, List<String> tags) {
+        Key key = new Key(file.identity(), tags);
+        Optional<Entry> known = cache.find(key, Entry.class);
+        if (known.isPresent()) {
+            return known.get().summary;
+        }
+        Optional<TagSummary> summary = read(file, measurements, tags);
+        long bytes = summary.map(TagSummary::heapBytes).orElse(0L);
+        cache.put(key, new Entry(summary), bytes + MeasurementTable.namesBytes(tags));
+        return summary;
+    }
+
+    private Optional<TagSummary> read(
+            SeriesSet file, List<String> measurements, List<String> tags) {
+        TagSummary.Builder summary = new TagSummary.Builder(cache.bytesMax() / CACHE_SHARE);
+        MeasurementJoin.forEachRange(
+                file,
+                tables,
+                file.numbers(),
+                measurements,
+                join -> {
+                    if (tags.isEmpty()) {
+                        addTags(file, join, summary);
+                    }
+                    tags.forEach(tag -> addValues(file, tag, join, summary));
+                });
+        return summary.build();
+    }
+
+    private static void addTags(SeriesSet file, MeasurementJoin join, TagSummary.Builder summary) {
+        for (String tag : file.tags()) {
+            summary.add(
+                    join,
+                    tag,
+                    "",
+                    each ->
+                            RoaringBitmap.and(file.values(tag).ofAll(), join.series())
+                                    .forEach(each));
+        }
+    }
+
+    private static void addValues(
+            SeriesSet file, String tag, MeasurementJoin join, TagSummary.Builder summary) {
+        file.values(tag)
+                .forEachPostings(
+                        join.series(),
+                        (value, postings) -> {
+                            summary.add(join, tag, value, postings);
+                            return !summary.isTooLarge();
+                        });
+    }
+}

@@ -1,5 +1,7 @@
 package io.annealdb.storage.series;
 
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Multiset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +25,9 @@ public final class MeasurementTags {
 
     /** Reading a key costs about as much as trying so many tags. */
     private static final int TAGS_A_KEY = 8;
+
+    /** The keys of a measurement stand together: so many of them cost what trying one tag does. */
+    private static final int KEYS_A_TAG = 16;
 
     /**
      * @param postingsBytes of the measurement, which change with each series that is added
@@ -85,14 +90,15 @@ public final class MeasurementTags {
     private Tags find(String measurement, long postingsBytes) {
         RoaringBitmap members = set.measurements().of(measurement);
         int size = members.getCardinality();
+        Multiset<String> counts = HashMultiset.create();
+        if (size < (long) KEYS_A_TAG * set.tags().size()) {
+            set.forEach(members, key -> counts.addAll(key.tags().keySet()));
+        } else {
+            set.tags().forEach(tag -> counts.add(tag, set.countWithTag(members, tag)));
+        }
         List<String> ofAll = new ArrayList<>();
         List<String> ofSome = new ArrayList<>();
-        for (String tag : set.tags()) {
-            int count = set.countWithTag(members, tag);
-            if (count > 0) {
-                (count == size ? ofAll : ofSome).add(tag);
-            }
-        }
+        counts.forEachEntry((tag, count) -> (count == size ? ofAll : ofSome).add(tag));
         return new Tags(List.copyOf(ofAll), List.copyOf(ofSome), size >= LARGE_MIN, postingsBytes);
     }
 }

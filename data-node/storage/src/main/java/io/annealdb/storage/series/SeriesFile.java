@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.util.BitSet;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -32,7 +31,11 @@ public final class SeriesFile extends PinnedFile implements SeriesSet {
     /** Fewer series are looked for one by one. */
     private static final int TOGETHER_MIN = 16;
 
-    private static final byte[] AFTER_COMMA = {',' + 1};
+    /** To walk a chunk of keys costs about as much as to read so many pages of places. */
+    private static final int CHUNK_PAGES = 8;
+
+    /** And so does finding the keys and the postings of a measurement. */
+    private static final int MEASUREMENT_PAGES = 32;
 
     private final Object identity = new Object();
     private final FileSource source;
@@ -263,9 +266,39 @@ public final class SeriesFile extends PinnedFile implements SeriesSet {
         } else if (count < TOGETHER_MIN) {
             here.forEach((int number) -> chunks.set(cursorAt(number).chunk()));
         } else {
-            chunks.or(places.chunksOf(here));
+            RoaringBitmap left = addChunksOfMeasurements(here, chunks);
+            if (!left.isEmpty()) {
+                chunks.or(places.chunksOf(left));
+            }
         }
         return new FileSubset(keys, here, chunks, count == all);
+    }
+
+    /**
+     * Adds all chunks of one measurement after another, as long as that costs less than the places
+     * of its series.
+     *
+     * @return the series of other measurements; not to be changed
+     */
+    private RoaringBitmap addChunksOfMeasurements(RoaringBitmap here, BitSet chunks) {
+        RoaringBitmap left = here;
+        while (!left.isEmpty() && KeyPlaces.pagesOf(left) > MEASUREMENT_PAGES) {
+            String name = key(left.first()).measurement();
+            MeasurementKeys range = MeasurementKeys.of(keys, name);
+            long cost = MEASUREMENT_PAGES + (long) CHUNK_PAGES * range.chunkCount();
+            long pages = KeyPlaces.pagesOf(left);
+            if (cost > pages || !MeasurementKeys.isUnambiguous(name)) {
+                break;
+            }
+            RoaringBitmap members = measurements().of(name, left);
+            // The other measurements are taken to be like this one.
+            if (cost * left.getLongCardinality() > pages * members.getLongCardinality()) {
+                break;
+            }
+            range.addTo(chunks);
+            left = RoaringBitmap.andNot(left, members);
+        }
+        return left;
     }
 
     @Override
@@ -285,16 +318,12 @@ public final class SeriesFile extends PinnedFile implements SeriesSet {
     /** The keys of a measurement stand together: they are found without their places. */
     @Override
     public void forEachOf(String measurement, RoaringBitmap members, Consumer<SeriesKey> each) {
-        byte[] from = SeriesKey.of(measurement, Map.of()).bytes();
-        byte[] to = Terms.named(from, AFTER_COMMA);
-        int first = keys.chunkOf(from, from.length, 0);
-        int last = keys.chunkOf(to, to.length, first);
+        MeasurementKeys range = MeasurementKeys.of(keys, measurement);
         int missing = members.getCardinality();
-        if (last - first < missing) {
+        if (range.chunkCount() <= missing) {
             BitSet chunks = new BitSet();
-            chunks.set(first, last + 1);
-            KeyWalk walk =
-                    new FileSubset(keys, members, chunks, false).walk(new KeyRange(from, to));
+            range.addTo(chunks);
+            KeyWalk walk = new FileSubset(keys, members, chunks, false).walk(range.range());
             for (; missing > 0 && walk.next(); missing--) {
                 each.accept(walk.series());
             }

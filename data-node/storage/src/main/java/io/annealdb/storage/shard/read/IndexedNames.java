@@ -1,5 +1,6 @@
 package io.annealdb.storage.shard.read;
 
+import com.google.common.collect.ImmutableSortedSet;
 import io.annealdb.points.KeySort;
 import io.annealdb.points.MeasurementRange;
 import io.annealdb.points.NameSource;
@@ -11,6 +12,7 @@ import io.annealdb.points.TagValue;
 import io.annealdb.storage.index.SeriesIndex;
 import io.annealdb.storage.index.SeriesListing;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -41,6 +43,12 @@ public abstract class IndexedNames implements NameSource {
 
     @Override
     public SortedSet<String> measurements(SeriesPredicate predicate, MeasurementRange range) {
+        Optional<String> only = predicate.onlyMeasurement();
+        if (only.isPresent()) {
+            return range.isBefore(only.get()) || visible(predicate).isEmpty()
+                    ? ImmutableSortedSet.of()
+                    : ImmutableSortedSet.of(only.get());
+        }
         if (range.after() != null
                 && knowsVisibleCheaply()
                 && predicate instanceof SeriesPredicate.MeasurementMatches some) {
@@ -88,7 +96,11 @@ public abstract class IndexedNames implements NameSource {
 
     @Override
     public SortedMap<String, Long> seriesCounts(SeriesPredicate predicate, MeasurementRange range) {
-        return index.catalog().seriesCounts(visible(predicate), range);
+        RoaringBitmap visible = visible(predicate);
+        Optional<String> only = predicate.onlyMeasurement();
+        return only.isPresent() && range.after() == null && !visible.isEmpty()
+                ? new TreeMap<>(Map.of(only.get(), visible.getLongCardinality()))
+                : index.catalog().seriesCounts(visible, range);
     }
 
     @Override

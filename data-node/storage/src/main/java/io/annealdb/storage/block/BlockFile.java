@@ -338,6 +338,14 @@ public final class BlockFile extends PinnedFile {
         return held;
     }
 
+    /**
+     * Those of some of its series that have a row in a range of time, as far as no block is needed
+     * to tell.
+     */
+    public RoaringBitmap idsKnownBetween(RoaringBitmap series, long from, long to) {
+        return pruning.knownBetween(series, from, to);
+    }
+
     /** Those of some series that may have a value of one of some fields here. */
     public RoaringBitmap idsWith(RoaringBitmap series, RareFields fields) {
         RoaringBitmap held = RoaringBitmap.and(series, ids());

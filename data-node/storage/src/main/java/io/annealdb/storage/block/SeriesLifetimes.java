@@ -82,6 +82,25 @@ final class SeriesLifetimes {
         keepSteps(series, ending, step(from), ending.length);
     }
 
+    /**
+     * Those of some series that begin or end in a step which lies within a range of time.
+     *
+     * @param series of the file
+     */
+    RoaringBitmap withEdgeBetween(RoaringBitmap series, long from, long to) {
+        int first = from <= minTime ? 0 : step(from) + 1;
+        int end = to >= maxTime ? ending.length : step(to);
+        if (first >= end) {
+            return new RoaringBitmap();
+        }
+        RoaringBitmap ended = series.clone();
+        keepSteps(ended, ending, first, end);
+        RoaringBitmap begun = RoaringBitmap.andNot(series, ended);
+        keepSteps(begun, beginning, first, end);
+        ended.or(begun);
+        return ended;
+    }
+
     /** Each series is in one step, so the smaller side decides. */
     private static void keepSteps(RoaringBitmap series, RoaringBitmap[] byStep, int from, int to) {
         if (2 * (to - from) < byStep.length) {

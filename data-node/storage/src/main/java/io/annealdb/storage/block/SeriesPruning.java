@@ -43,11 +43,23 @@ final class SeriesPruning {
 
     /** Removes series of the file without a row in a range of time, both ends included. */
     void keepBetween(RoaringBitmap series, long from, long to) {
-        boolean cut = file.summary().minTime() < from || to < file.summary().maxTime();
-        int count = series.getCardinality();
-        if (cut && count > 0 && count >= file.seriesCount() / UNION_RATIO) {
-            lifetimes.forRead(count).ifPresent(known -> known.keepBetween(series, from, to));
+        if (file.summary().minTime() < from || to < file.summary().maxTime()) {
+            lifetimesFor(series).ifPresent(known -> known.keepBetween(series, from, to));
         }
+    }
+
+    /** Those of some series of the file that are known to have a row in such a range. */
+    RoaringBitmap knownBetween(RoaringBitmap series, long from, long to) {
+        return lifetimesFor(series)
+                .map(known -> known.withEdgeBetween(series, from, to))
+                .orElseGet(RoaringBitmap::new);
+    }
+
+    private Optional<SeriesLifetimes> lifetimesFor(RoaringBitmap series) {
+        int count = series.getCardinality();
+        return count < file.seriesCount() / UNION_RATIO
+                ? Optional.empty()
+                : lifetimes.forRead(count);
     }
 
     /** Removes series of the file that have none of some fields there. */

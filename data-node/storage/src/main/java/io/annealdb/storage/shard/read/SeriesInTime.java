@@ -8,6 +8,7 @@ import io.annealdb.storage.cache.CacheRuns;
 import io.annealdb.storage.cache.CachedSeries;
 import io.annealdb.storage.index.SeriesIndex;
 import io.annealdb.storage.merge.ColumnArrays;
+import io.annealdb.storage.series.SeriesUnion;
 import io.annealdb.storage.shard.state.ShardFile;
 import io.annealdb.storage.shard.state.Snapshot;
 import java.util.ArrayList;
@@ -54,7 +55,11 @@ record SeriesInTime(Snapshot snapshot, SeriesIndex index, long minTime, long max
             series.andNot(found);
         }
         for (BlockFile file : Lists.reverse(cut)) {
-            found.or(inBlocks(file, file.idsBetween(series, minTime, maxTime)));
+            RoaringBitmap possible = file.idsBetween(series, minTime, maxTime);
+            RoaringBitmap known = file.idsKnownBetween(possible, minTime, maxTime);
+            possible.andNot(known);
+            found.or(known);
+            found.or(inBlocks(file, possible));
             series.andNot(found);
         }
         if (!doubtful.isEmpty()) {
@@ -73,7 +78,7 @@ record SeriesInTime(Snapshot snapshot, SeriesIndex index, long minTime, long max
             return series;
         }
         BitSet places = file.places(series);
-        RoaringBitmap found = new RoaringBitmap();
+        SeriesUnion found = new SeriesUnion();
         BlockReader reader = new BlockReader(file, true, ColumnArrays.usedAgain());
         int visited = 0;
         for (int place = places.nextSetBit(0); place >= 0; place = places.nextSetBit(place + 1)) {
@@ -83,12 +88,12 @@ record SeriesInTime(Snapshot snapshot, SeriesIndex index, long minTime, long max
             BlockCursor blocks = reader.index().select(place, minTime, maxTime);
             for (int block = blocks.first(); block < blocks.end(); block++) {
                 if (reader.hasRowBetween(block, minTime, maxTime)) {
-                    found.add(file.idAt(place));
+                    found.accept(file.idAt(place));
                     break;
                 }
             }
         }
-        return found;
+        return found.finish();
     }
 
     private RoaringBitmap inCache(Snapshot.Part cache, RoaringBitmap series) {

@@ -131,6 +131,31 @@ class ShortLivedSeriesTest {
     }
 
     @Test
+    void anyRangeOfTimeNamesTheSeriesWithARowInIt() throws IOException {
+        Random random = new Random(3);
+        try (ShardView view = fixture.shard.view()) {
+            for (int round = 0; round < 90; round++) {
+                long from = random.nextInt(660) - 10;
+                long to =
+                        round % 5 == 0
+                                ? Long.MAX_VALUE
+                                : from + random.nextInt(round % 2 == 0 ? 300 : 20);
+                Set<SeriesKey> named = new HashSet<>();
+
+                view.namesBetween(from, to).forEachSeries(new SeriesPredicate.Every(), named::add);
+
+                assertThat(named)
+                        .as("%d to %d", from, to)
+                        .isEqualTo(
+                                visible.stream()
+                                        .filter(place -> from <= place.time() && place.time() <= to)
+                                        .map(ModelShard.Place::series)
+                                        .collect(Collectors.toSet()));
+            }
+        }
+    }
+
+    @Test
     void aShortTimeHasFewSeriesToLookAt() throws IOException {
         try (ShardView view = fixture.shard.view()) {
             for (long from : List.of(100L, 370L, 600L)) {

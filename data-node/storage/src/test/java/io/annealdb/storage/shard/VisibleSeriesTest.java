@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -63,6 +64,26 @@ class VisibleSeriesTest {
                 .map(ModelShard.Place::series)
                 .distinct()
                 .toList();
+    }
+
+    /** The few are looked at by themselves; what is found for them must not count for the file. */
+    @Test
+    void fewSeriesOfALargeFileAndThenAllOfThemAreThoseWithALaterRow() throws IOException {
+        Fixture fixture = new Fixture(1, new TestOptions().build());
+        Rows.Builder rows = Rows.builder();
+        Stamp stamp = stamps.nextStamp();
+        for (int host = 0; host < 70_000; host++) {
+            SeriesKey series = SeriesKey.ofCanonical("m,dc=d" + host % 25 + ",host=h" + host);
+            rows.add(series, host / 25 % TIMES, stamp, Map.of("v", new FieldValue.IntegerValue(1)));
+        }
+        fixture.store(rows.build());
+        fixture.shard.flush();
+        fixture.shard.store(new Delete(stamps.nextStamp(), EVERY, 0, TIMES / 4 - 1));
+
+        try (ShardView view = fixture.shard.view()) {
+            assertThat(view.series(new SeriesPredicate.TagIs("dc", "d3"))).hasSize(2_100);
+            assertThat(view.count(EVERY, true).exact()).isEqualTo(52_500);
+        }
     }
 
     @ParameterizedTest

@@ -10,12 +10,15 @@ import io.annealdb.storage.cache.CacheRuns;
 import io.annealdb.storage.cache.CachedSeries;
 import io.annealdb.storage.cache.RowCache;
 import io.annealdb.storage.index.SeriesIndex;
+import io.annealdb.storage.series.SeriesUnion;
 import io.annealdb.storage.shard.state.ShardFile;
 import io.annealdb.storage.shard.state.Snapshot;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.roaringbitmap.IntIterator;
 import org.roaringbitmap.RoaringBitmap;
 
@@ -27,12 +30,25 @@ import org.roaringbitmap.RoaringBitmap;
 record VisibleSeries(Snapshot snapshot, SeriesIndex index) {
     private static final int SERIES_PER_CHECKPOINT = 256;
 
+    /** To look at all series of a larger file would take seconds. */
+    private static final int SMALL_FILE_SERIES = 1 << 16;
+
+    /** Of such a file, less than one series in so many is looked at by itself. */
+    private static final int FEW_SHARE = 16;
+
+    /** So many ranges of time are tried, each in a pass over blocks, before series are read. */
+    private static final int RANGES_MAX = 4;
+
     /** From the first time of some deletes to the last. */
     private record Hull(long first, long last) {
         static Hull of(List<Delete> deletes) {
             return new Hull(
                     deletes.stream().mapToLong(Delete::minTime).min().orElse(Long.MAX_VALUE),
                     deletes.stream().mapToLong(Delete::maxTime).max().orElse(Long.MIN_VALUE));
+        }
+
+        double length() {
+            return (double) last - first;
         }
 
         boolean holds(long from, long to) {
@@ -46,7 +62,7 @@ record VisibleSeries(Snapshot snapshot, SeriesIndex index) {
     void keepIn(RoaringBitmap series) {
         RoaringBitmap hidden = series.clone();
         for (ShardFile file : snapshot.files()) {
-            hidden.andNot(snapshot.kept().shownBy(file.file(), () -> shownBy(file)));
+            hidden.andNot(shownAmong(file, hidden));
         }
         for (Snapshot.Part cache : snapshot.caches()) {
             if (cache.mark() > 0 && !hidden.isEmpty()) {
@@ -56,16 +72,37 @@ record VisibleSeries(Snapshot snapshot, SeriesIndex index) {
         series.andNot(hidden);
     }
 
-    private RoaringBitmap shownBy(ShardFile file) {
+    /** Those of some series that a file shows, and perhaps others. */
+    private RoaringBitmap shownAmong(ShardFile file, RoaringBitmap series) {
         BlockFile blocks = file.file();
-        FileSummary summary = blocks.summary();
+        if (blocks.seriesCount() > SMALL_FILE_SERIES
+                && !snapshot.kept().knowsShownBy(blocks)
+                && reaching(file).anyMatch(delete -> !hidesAll(delete, blocks.summary()))) {
+            RoaringBitmap asked = RoaringBitmap.and(series, blocks.ids());
+            if (FEW_SHARE * asked.getLongCardinality() < blocks.seriesCount()) {
+                return shownBy(file, asked);
+            }
+        }
+        return snapshot.kept().shownBy(blocks, () -> shownBy(file, blocks.ids()));
+    }
+
+    private Stream<Delete> reaching(ShardFile file) {
+        return snapshot.deletes().stream()
+                .skip(file.entry().deletesApplied())
+                .filter(file.file().summary()::isReachedBy);
+    }
+
+    /**
+     * @param series of the file
+     */
+    private RoaringBitmap shownBy(ShardFile file, RoaringBitmap series) {
+        BlockFile blocks = file.file();
         Map<Boolean, List<Delete>> whole =
-                snapshot.deletes().stream()
-                        .skip(file.entry().deletesApplied())
-                        .filter(summary::isReachedBy)
-                        .collect(Collectors.partitioningBy(delete -> hidesAll(delete, summary)));
-        RoaringBitmap shown =
-                RoaringBitmap.andNot(blocks.ids(), select(whole.get(true), blocks.ids()));
+                reaching(file)
+                        .collect(
+                                Collectors.partitioningBy(
+                                        delete -> hidesAll(delete, blocks.summary())));
+        RoaringBitmap shown = RoaringBitmap.andNot(series, select(whole.get(true), series));
         RoaringBitmap named = select(whole.get(false), shown);
         RoaringBitmap reached = new RoaringBitmap();
         for (Range<Long> times : HiddenSums.timesOf(whole.get(false)).asRanges()) {
@@ -73,6 +110,7 @@ record VisibleSeries(Snapshot snapshot, SeriesIndex index) {
         }
         RoaringBitmap doubtful = within(Hull.of(whole.get(false)), blocks, reached);
         shown.andNot(doubtful);
+        removeHidden(whole.get(false), blocks, doubtful);
         Snapshot ofFile = Snapshot.ofFiles(List.of(file), snapshot.kept());
         shown.or(
                 new SeriesInTime(
@@ -84,8 +122,27 @@ record VisibleSeries(Snapshot snapshot, SeriesIndex index) {
         return shown;
     }
 
+    /**
+     * Takes out series whose rows all lie in the time of one delete that is newer than the file.
+     */
+    private void removeHidden(List<Delete> deletes, BlockFile file, RoaringBitmap series) {
+        Map<Hull, List<Delete>> byTime =
+                deletes.stream()
+                        .filter(delete -> isNewer(delete, file.summary()))
+                        .collect(Collectors.groupingBy(delete -> Hull.of(List.of(delete))));
+        byTime.keySet().stream()
+                .sorted(Comparator.comparingDouble(Hull::length).reversed())
+                .limit(RANGES_MAX)
+                .forEach(time ->
+                        series.andNot(within(time, file, select(byTime.get(time), series))));
+    }
+
+    private static boolean isNewer(Delete delete, FileSummary file) {
+        return file.maxStamp().compareTo(delete.stamp()) < 0;
+    }
+
     private static boolean hidesAll(Delete delete, FileSummary file) {
-        return file.maxStamp().compareTo(delete.stamp()) < 0
+        return isNewer(delete, file)
                 && delete.minTime() <= file.minTime()
                 && file.maxTime() <= delete.maxTime();
     }
@@ -99,16 +156,16 @@ record VisibleSeries(Snapshot snapshot, SeriesIndex index) {
 
     /** Those of a file's series whose rows all lie there. */
     private static RoaringBitmap within(Hull hull, BlockFile file, RoaringBitmap series) {
-        RoaringBitmap found = new RoaringBitmap();
+        SeriesUnion found = new SeriesUnion();
         BitSet places = file.places(series);
         BlockCursor blocks = new BlockCursor(file);
         for (int place = places.nextSetBit(0); place >= 0; place = places.nextSetBit(place + 1)) {
             blocks.select(place, Long.MIN_VALUE, Long.MAX_VALUE);
             if (hull.holds(blocks.oldest(), blocks.newest())) {
-                found.add(file.idAt(place));
+                found.accept(file.idAt(place));
             }
         }
-        return found;
+        return found.finish();
     }
 
     /** Only series that the postings of a delete name are looked at, newest row first. */

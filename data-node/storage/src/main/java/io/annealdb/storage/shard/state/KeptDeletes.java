@@ -88,6 +88,11 @@ public final class KeptDeletes {
         return known;
     }
 
+    /** Whether {@link #shownBy} needs no search. */
+    public boolean knowsShownBy(BlockFile file) {
+        return shown.containsKey(file);
+    }
+
     /** All series of which they may hide something in a stretch of time. */
     public SeriesPredicate series(long from, long to) {
         return new SeriesPredicate.Any(

@@ -63,7 +63,7 @@ final class SubsetNames {
             table.get().forEachName(visitor);
             return;
         }
-        if (table.isPresent() && size / TABLE_SERIES_PER_NAME < namesCost) {
+        if (table.isPresent() && 2 * size < all && size / TABLE_SERIES_PER_NAME < namesCost) {
             table.get().forEachName(RoaringBitmap.and(some, set.numbers()), visitor);
             return;
         }

@@ -1,6 +1,5 @@
 package io.annealdb.storage.index;
 
-import com.google.common.collect.ImmutableSortedSet;
 import io.annealdb.points.TagValue;
 import io.annealdb.storage.series.Names;
 import io.annealdb.storage.series.PostingsCache;
@@ -13,7 +12,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.roaringbitmap.RoaringBitmap;
@@ -42,11 +40,6 @@ final class TagSummaries {
      */
     private record Entry(Optional<TagSummary> summary) {}
 
-    /**
-     * @param names sorted; none if they are too many
-     */
-    private record Measurements(List<String> names) {}
-
     private final PostingsCache cache;
     private final MeasurementTables tables;
 
@@ -56,22 +49,27 @@ final class TagSummaries {
     }
 
     /**
-     * Visits the measurements of a file, if some series include all of its own.
+     * Visits the measurements of some series, if these include the witnesses of nearly all.
      *
      * @param file a set that does not change
      * @return false if it has visited none
      */
     boolean listsMeasurements(SeriesSet file, RoaringBitmap some, Names.Visitor visitor) {
-        List<String> names =
-                RoaringBitmap.andNotCardinality(file.numbers(), some) == 0
-                        ? measurements(file)
-                        : List.of();
-        for (String name : names) {
-            if (!visitor.name(name)) {
+        FileMeasurements all = measurementsFor(file, some);
+        List<String> names = all.names();
+        BitSet uncertain = all.uncertainFor(some);
+        if (names.isEmpty() || UNCERTAIN_SHARE * uncertain.cardinality() > names.size()) {
+            return false;
+        }
+        for (int ordinal = 0; ordinal < names.size(); ordinal++) {
+            String name = names.get(ordinal);
+            boolean present =
+                    !uncertain.get(ordinal) || !file.measurements().of(name, some).isEmpty();
+            if (present && !visitor.name(name)) {
                 break;
             }
         }
-        return !names.isEmpty();
+        return true;
     }
 
     /**
@@ -114,16 +112,17 @@ final class TagSummaries {
 
     private RoaringBitmap forEachKnown(
             SeriesSet file, RoaringBitmap some, List<String> tags, Predicate<TagValue> visitor) {
-        long size = RoaringBitmap.andCardinality(some, file.numbers());
-        long all = file.numbers().getLongCardinality();
-        List<String> measurements = SERIES_SHARE * size > all ? measurements(file) : List.of();
+        List<String> measurements = measurementsFor(file, some).names();
         Optional<TagSummary> summary =
                 measurements.isEmpty() ? Optional.empty() : load(file, measurements, tags);
         if (summary.isEmpty()) {
             return some;
         }
 
-        BitSet skipped = size == all ? new BitSet() : summary.get().uncertainFor(some);
+        BitSet skipped =
+                RoaringBitmap.andNotCardinality(file.numbers(), some) == 0
+                        ? new BitSet()
+                        : summary.get().uncertainFor(some);
         List<String> uncertain = present(file, some, measurements, skipped);
         if (UNCERTAIN_SHARE * uncertain.size() > measurements.size()) {
             return some;
@@ -155,32 +154,19 @@ final class TagSummaries {
         return present;
     }
 
-    private List<String> measurements(SeriesSet file) {
-        Optional<Measurements> known = cache.find(file.identity(), Measurements.class);
-        if (known.isPresent()) {
-            return known.get().names;
+    /** None for few of its series. */
+    private FileMeasurements measurementsFor(SeriesSet file, RoaringBitmap some) {
+        long size = RoaringBitmap.andCardinality(some, file.numbers());
+        if (SERIES_SHARE * size <= file.numbers().getLongCardinality()) {
+            return FileMeasurements.NONE;
         }
-        List<String> names = readMeasurements(file);
-        cache.put(file.identity(), new Measurements(names), MeasurementTable.namesBytes(names));
-        return names;
-    }
-
-    private List<String> readMeasurements(SeriesSet file) {
-        List<String> names = new ArrayList<>();
-        long[] bytes = {0};
-        BooleanSupplier fit =
-                () ->
-                        bytes[0] <= cache.bytesMax() / CACHE_SHARE
-                                && names.size() <= MeasurementTable.MEASUREMENTS_MAX;
-        file.measurements()
-                .forEachPostings(
-                        file.numbers(),
-                        (name, _) -> {
-                            names.add(name);
-                            bytes[0] += MeasurementTable.nameBytes(name);
-                            return fit.getAsBoolean();
-                        });
-        return fit.getAsBoolean() ? ImmutableSortedSet.copyOf(names).asList() : List.of();
+        return cache.find(file.identity(), FileMeasurements.class)
+                .orElseGet(() -> {
+                    FileMeasurements read =
+                            FileMeasurements.read(file, cache.bytesMax() / CACHE_SHARE);
+                    cache.put(file.identity(), read, read.heapBytes());
+                    return read;
+                });
     }
 
     private Optional<TagSummary> load(

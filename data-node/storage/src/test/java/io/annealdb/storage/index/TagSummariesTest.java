@@ -133,7 +133,7 @@ class TagSummariesTest extends ManyMetricsSets {
     }
 
     @Test
-    void measurementsAreListedOnlyForAllSeriesAndIfTheyFit() throws IOException {
+    void measurementsAreListedWhereMostHaveTheirWitnessAndAllFit() throws IOException {
         SeriesSet file = set(1);
         List<String> visited = new ArrayList<>();
         TagSummaries small = new TagSummaries(new PostingsCache(1_000), tables);
@@ -141,14 +141,16 @@ class TagSummariesTest extends ManyMetricsSets {
         assertThat(small.listsMeasurements(file, file.numbers(), visited::add)).isFalse();
         assertThat(
                         summaries.listsMeasurements(
-                                file, series((metric, _) -> metric > 0), visited::add))
+                                file, series((_, pod) -> pod < PODS - 1), visited::add))
                 .isFalse();
-        assertThat(summaries.listsMeasurements(file, file.numbers(), visited::add)).isTrue();
+        RoaringBitmap some = series((metric, pod) -> metric > 1 || metric == 1 && pod == 0);
+        assertThat(summaries.listsMeasurements(file, some, visited::add)).isTrue();
 
         assertThat(visited)
                 .isEqualTo(
                         keys.values().stream()
                                 .map(SeriesKey::measurement)
+                                .filter(name -> !name.equals("m0"))
                                 .distinct()
                                 .sorted()
                                 .toList());

@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.roaringbitmap.RoaringBitmap;
 
 /**
@@ -29,6 +29,8 @@ final class TagSummaries {
 
     /** For less than one part in so many of a file's series, no summary is read. */
     private static final int SERIES_SHARE = 8;
+
+    private static final int SAMPLED = 8;
 
     /**
      * @param tags whose values it has, sorted; none for a summary of all tags
@@ -136,11 +138,12 @@ final class TagSummaries {
     /** Of many measurements, leaves out those without any of the series, as FROM may have done. */
     private List<String> present(
             SeriesSet file, RoaringBitmap some, List<String> measurements, BitSet ordinals) {
-        Set<String> names =
-                ordinals.stream().mapToObj(measurements::get).collect(Collectors.toSet());
-        if (UNCERTAIN_SHARE * names.size() <= measurements.size()) {
-            return List.copyOf(names);
+        List<String> all = ordinals.stream().mapToObj(measurements::get).toList();
+        if (UNCERTAIN_SHARE * all.size() <= measurements.size()
+                || areMostPresent(file, some, all)) {
+            return all;
         }
+        Set<String> names = Set.copyOf(all);
         List<String> present = new ArrayList<>();
         new SubsetNames(file, tables, some)
                 .forEachMeasurement(
@@ -152,6 +155,16 @@ final class TagSummaries {
                             return true;
                         });
         return present;
+    }
+
+    /** By a sample. */
+    private static boolean areMostPresent(SeriesSet file, RoaringBitmap some, List<String> names) {
+        long present =
+                IntStream.range(0, SAMPLED)
+                        .mapToObj(at -> names.get(at * names.size() / SAMPLED))
+                        .filter(name -> !file.measurements().of(name, some).isEmpty())
+                        .count();
+        return 2 * present > SAMPLED;
     }
 
     /** None for few of its series. */

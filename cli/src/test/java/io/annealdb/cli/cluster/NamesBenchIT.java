@@ -29,6 +29,7 @@ class NamesBenchIT {
                     "SHOW TAG VALUES WITH KEY = namespace",
                     "SHOW TAG VALUES WITH KEY = l17",
                     "SHOW TAG VALUES WITH KEY =~ /^l1/",
+                    "SHOW TAG VALUES WITH KEY != pod",
                     "SHOW TAG KEYS",
                     "SHOW TAG KEYS FROM /17/",
                     "SHOW FIELD KEYS");

@@ -57,7 +57,6 @@ final class MeasurementTable {
                         series,
                         (name, postings) -> {
                             if (wanted.test(name)) {
-                                // Names that are not UTF-8 may have the same text.
                                 int entry = entries.computeIfAbsent(name, table::add);
                                 postings.forEach(number -> table.assign(number, entry));
                             }

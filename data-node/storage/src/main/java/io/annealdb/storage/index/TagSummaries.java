@@ -6,6 +6,7 @@ import io.annealdb.storage.series.PostingsCache;
 import io.annealdb.storage.series.SeriesSet;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,6 +31,7 @@ final class TagSummaries {
     /** For less than one part in so many of a file's series, no summary is read. */
     private static final int SERIES_SHARE = 8;
 
+    /** So many measurements show whether most have some of the series. */
     private static final int SAMPLED = 8;
 
     /**
@@ -143,7 +145,7 @@ final class TagSummaries {
                 || areMostPresent(file, some, all)) {
             return all;
         }
-        Set<String> names = Set.copyOf(all);
+        Set<String> names = new HashSet<>(all);
         List<String> present = new ArrayList<>();
         new SubsetNames(file, tables, some)
                 .forEachMeasurement(

@@ -26,7 +26,7 @@ public final class MeasurementTags {
     /** Reading a key costs about as much as trying so many tags. */
     private static final int TAGS_A_KEY = 8;
 
-    /** The keys of a measurement stand together: so many of them cost what trying one tag does. */
+    /** In a file the keys of a measurement stand together: so many cost what trying a tag does. */
     private static final int KEYS_A_TAG = 16;
 
     /**
@@ -91,7 +91,7 @@ public final class MeasurementTags {
         RoaringBitmap members = set.measurements().of(measurement);
         int size = members.getCardinality();
         Multiset<String> counts = HashMultiset.create();
-        if (size < (long) KEYS_A_TAG * set.tags().size()) {
+        if (set instanceof SeriesFile && size < (long) KEYS_A_TAG * set.tags().size()) {
             set.forEach(members, key -> counts.addAll(key.tags().keySet()));
         } else {
             set.tags().forEach(tag -> counts.add(tag, set.countWithTag(members, tag)));

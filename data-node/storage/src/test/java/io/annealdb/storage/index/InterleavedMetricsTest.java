@@ -2,6 +2,7 @@ package io.annealdb.storage.index;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.annealdb.points.MeasurementRange;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.regex.TextPattern;
@@ -97,6 +98,16 @@ class InterleavedMetricsTest {
 
         assertThat(disk.reads() - before).isLessThan(PODS / 5);
         assertThat(catalog.tagKeysOf("m600", all.limit(9))).containsExactly("l7", "pod");
+    }
+
+    @Test
+    void aMetricThatIsNotUtf8IsListedWithoutItsNewestSeriesToo() {
+        RoaringBitmap some = seriesOf(metric -> metric >= ODD.size());
+        some.add(0L, ODD.size());
+
+        assertThat(catalog.measurements(some, MeasurementRange.ALL))
+                .isEqualTo(catalog.measurements(seriesOf(_ -> true), MeasurementRange.ALL))
+                .contains("m1\uFFFD");
     }
 
     @ParameterizedTest

@@ -59,7 +59,7 @@ public final class SeriesHeap {
         return bytes.get();
     }
 
-    public PostingsCache postings() {
+    PostingsCache postings() {
         return postings;
     }
 

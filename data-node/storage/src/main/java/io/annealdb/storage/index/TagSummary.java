@@ -89,7 +89,6 @@ final class TagSummary {
 
     /** Takes the postings of names in any order, each once for each range of a join. */
     static final class Builder {
-
         private final long bytesMax;
         private final Map<TagValue, Integer> ordinals = new HashMap<>();
         private long[] pairs = new long[16];

@@ -6,10 +6,11 @@ import io.annealdb.points.Rows;
 import io.annealdb.points.SeriesKey;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.BitSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
@@ -19,11 +20,10 @@ import java.util.stream.IntStream;
 public final class BatchMeasurements {
     private final int[] numberOfSeries;
     private final List<String> names = new ArrayList<>();
-    private final int shapes;
+
     private final int[] firstRows;
 
     public BatchMeasurements(Rows rows) {
-        shapes = rows.shapeCount();
         numberOfSeries = new int[rows.seriesCount()];
         Map<String, Integer> numbers = new HashMap<>();
         AppendOnlyTable<Spelling> spellings = new AppendOnlyTable<>();
@@ -76,18 +76,46 @@ public final class BatchMeasurements {
     }
 
     private int[] firstRows(Rows rows) {
-        BitSet seen = new BitSet();
+        Pairs seen = new Pairs(names.size(), rows.shapeCount());
         IntStream.Builder first = IntStream.builder();
-        int last = -1;
         for (int row = 0; row < rows.size(); row++) {
-            int pair = pair(rows, row);
-            if (pair != last && !seen.get(pair)) {
-                seen.set(pair);
+            if (seen.add(numberOfSeries[rows.seriesIndex(row)], rows.shapeIndex(row))) {
                 first.add(row);
             }
-            last = pair;
         }
         return first.build().toArray();
+    }
+
+    /**
+     * A set of pairs whose heap goes with their number, not with all that are possible. Nearly each
+     * is the first of its measurement or of its shape.
+     */
+    private static final class Pairs {
+        // Numbers plus one; 0 while there is none.
+        private final int[] firstShapes;
+        private final int[] firstMeasurements;
+        private final Set<Long> others = new HashSet<>();
+
+        Pairs(int measurements, int shapes) {
+            firstShapes = new int[measurements];
+            firstMeasurements = new int[shapes];
+        }
+
+        /** Whether it is new. */
+        boolean add(int measurement, int shape) {
+            if (firstShapes[measurement] == shape + 1
+                    || firstMeasurements[shape] == measurement + 1) {
+                return false;
+            }
+            if (firstShapes[measurement] == 0) {
+                firstShapes[measurement] = shape + 1;
+            } else if (firstMeasurements[shape] == 0) {
+                firstMeasurements[shape] = measurement + 1;
+            } else {
+                return others.add((long) measurement * firstMeasurements.length + shape);
+            }
+            return true;
+        }
     }
 
     /** The first row of each pair of a measurement and a shape, in order. */
@@ -96,8 +124,9 @@ public final class BatchMeasurements {
     }
 
     /** A number for the measurement and the shape of a row, together. */
-    int pair(Rows rows, int row) {
-        return numberOfSeries[rows.seriesIndex(row)] * shapes + rows.shapeIndex(row);
+    long pair(Rows rows, int row) {
+        return (long) numberOfSeries[rows.seriesIndex(row)] * rows.shapeCount()
+                + rows.shapeIndex(row);
     }
 
     String name(Rows rows, int row) {

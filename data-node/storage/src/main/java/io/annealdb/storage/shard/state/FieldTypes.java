@@ -212,7 +212,7 @@ public final class FieldTypes {
 
     /** Rows that have a field under another type than the shard, or an earlier row, has it. */
     public List<RefusedRow> conflicts(Rows rows, BatchMeasurements of) {
-        Map<Integer, RefusedRow> byPair = new HashMap<>();
+        Map<Long, RefusedRow> byPair = new HashMap<>();
         FieldTypes added = new FieldTypes(interner);
         for (int row : of.firstRows()) {
             String measurement = of.name(rows, row);
@@ -238,8 +238,8 @@ public final class FieldTypes {
 
     private boolean hasAll(String measurement, Shape shape) {
         Map<String, Set<FieldType>> fields = fields(measurement);
-        for (Shape.Column column : shape.columns()) {
-            if (!fields.getOrDefault(column.name(), Set.of()).contains(column.type())) {
+        for (int column = 0; column < shape.size(); column++) {
+            if (!fields.getOrDefault(shape.name(column), Set.of()).contains(shape.type(column))) {
                 return false;
             }
         }

@@ -116,7 +116,7 @@ public final class DuplicateRows {
                 new Shape(
                         Each.map(
                                 fields.values(),
-                                from -> rows.shape(from.row()).columns().get(from.column())));
+                                from -> rows.shape(from.row()).column(from.column())));
         out.row(
                 out.series(rows.series(first)),
                 rows.time(first),

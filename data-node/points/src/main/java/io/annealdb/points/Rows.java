@@ -196,15 +196,18 @@ public final class Rows {
 
     /** About what the batch takes in memory. */
     public long heapBytes() {
-        long keys = 0;
+        long tables = 0;
         for (SeriesKey key : series) {
-            keys += SERIES_BYTES + key.bytes().length;
+            tables += SERIES_BYTES + key.bytes().length;
         }
-        return heapBytes(size, valueCount(), texts.length, textBytes(), keys);
+        for (Shape shape : shapes) {
+            tables += shape.heapBytes();
+        }
+        return heapBytes(size, valueCount(), texts.length, textBytes(), tables);
     }
 
-    private static long heapBytes(long rows, long values, long texts, long textBytes, long keys) {
-        return ROW_BYTES * rows + Long.BYTES * values + TEXT_BYTES * texts + textBytes + keys;
+    private static long heapBytes(long rows, long values, long texts, long textBytes, long tables) {
+        return ROW_BYTES * rows + Long.BYTES * values + TEXT_BYTES * texts + textBytes + tables;
     }
 
     public FieldValue value(int row, int column) {
@@ -307,7 +310,7 @@ public final class Rows {
         private final List<Stamp> stamps = new ArrayList<>();
         private final List<byte[]> texts = new ArrayList<>();
         private long textBytes;
-        private long keyBytes;
+        private long tableBytes; // of series and shapes
         private int size;
         private int[] seriesOf = new int[16];
         private int[] shapeOf = new int[16];
@@ -328,7 +331,7 @@ public final class Rows {
 
         /** About what the rows so far take in memory. */
         public long heapBytes() {
-            return Rows.heapBytes(size, valueCount, texts.size(), textBytes, keyBytes);
+            return Rows.heapBytes(size, valueCount, texts.size(), textBytes, tableBytes);
         }
 
         /** Index of the series in the batch's table, entered if new. */
@@ -341,7 +344,7 @@ public final class Rows {
                 return index;
             }
             series.add(key.hashCode(), key);
-            keyBytes += SERIES_BYTES + key.bytes().length;
+            tableBytes += SERIES_BYTES + key.bytes().length;
             return series.size() - 1;
         }
 
@@ -352,6 +355,7 @@ public final class Rows {
             }
             shapeIndex.put(shape, shapes.size());
             shapes.add(shape);
+            tableBytes += shape.heapBytes();
             return shapes.size() - 1;
         }
 

@@ -135,6 +135,48 @@ class OptionalFieldsTest {
         }
     }
 
+    /** So many shapes that the cache keeps sparse rows, beside series that keep their fields. */
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void rowsThatEachHaveOtherFieldsAgreeWithTheModel(long seed) throws IOException {
+        open(seed, 200);
+        List<String> all = new ArrayList<>(FIELDS);
+        IntStream.range(0, 12).forEach(field -> all.add("f" + field));
+        for (int batch = 0; batch < 4; batch++) {
+            Rows.Builder rows = Rows.builder();
+            for (int row = 0; row < 400; row++) {
+                int host = Math.min(row % 8, 2);
+                Random choice = host == 0 ? new Random(batch / 2) : random;
+                Map<String, FieldValue> fields = new TreeMap<>();
+                for (int count = choice.nextInt(6); count >= 0; count--) {
+                    int field = choice.nextInt(choice.nextInt(4) == 0 ? all.size() : 10);
+                    fields.put(all.get(field), value(field % 3));
+                }
+                int time = seed % 2 == 0 ? 200 * batch + row / 2 : random.nextInt(800);
+                rows.add(series(host), time, fixture.rows.nextStamp(), fields);
+            }
+            fixture.store(rows.build());
+            switch (random.nextInt(5)) {
+                case 0 ->
+                        delete(
+                                new Delete(
+                                        fixture.rows.anyStamp(),
+                                        new SeriesPredicate.SeriesIs(series(2)),
+                                        150,
+                                        300));
+                case 1 -> fixture.crash();
+                default -> {}
+            }
+            assertSameInEachOrder();
+            if (batch == 1 && seed % 3 == 0) {
+                fixture.shard.flush();
+            }
+        }
+        ShardReads.assertHolds(fixture.shard, fixture.model, all);
+        fixture.shard.flush();
+        ShardReads.assertHoldsValues(fixture.shard, fixture.model);
+    }
+
     private void delete(Delete delete) throws IOException {
         fixture.shard.store(delete);
         fixture.model.store(delete);

@@ -172,7 +172,7 @@ final class Leaf {
 
     Shape.Column column(int ordinal) {
         int row = rowOf[ordinal];
-        return rows.shape(row).columns().get(ordinal - rowStart[row]);
+        return rows.shape(row).column(ordinal - rowStart[row]);
     }
 
     Stamp stamp(int ordinal) {

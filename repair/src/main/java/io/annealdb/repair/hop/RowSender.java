@@ -86,7 +86,7 @@ final class RowSender implements Findings, Closeable {
             if (!sent.get(first + column)) {
                 BitSet some = sent.get(first, first + shape.size());
                 return shapes.computeIfAbsent(
-                        some.stream().mapToObj(shape.columns()::get).toList(), Shape::new);
+                        some.stream().mapToObj(shape::column).toList(), Shape::new);
             }
         }
         return shape;

@@ -175,6 +175,11 @@ public final class ByteReader {
         return same;
     }
 
+    /** What is read, by {@link #position}. */
+    byte[] array() {
+        return bytes;
+    }
+
     public String readText() {
         int length = readCount(remaining(), "bytes of text");
         need(length);

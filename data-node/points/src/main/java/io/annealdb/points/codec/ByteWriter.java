@@ -108,6 +108,21 @@ public final class ByteWriter {
 
     /** Length in bytes of UTF-8, then these. */
     public void writeText(String text) {
-        writeBlock(text.getBytes(StandardCharsets.UTF_8));
+        int length = text.length();
+        int before = size;
+        writeUnsigned(length);
+        reserve(length);
+        int all = 0;
+        for (int i = 0; i < length; i++) {
+            char character = text.charAt(i);
+            all |= character;
+            bytes[size + i] = (byte) character;
+        }
+        if (all <= Byte.MAX_VALUE) { // ASCII
+            size += length;
+        } else {
+            size = before;
+            writeBlock(text.getBytes(StandardCharsets.UTF_8));
+        }
     }
 }

@@ -121,7 +121,7 @@ public final class RowsCodec {
         int rowsMax = Math.min(ROWS_MAX, valuesMax); // a row has a value at least
         int size = in.readCount(Math.min(rowsMax, 8L * in.remaining()), "rows");
         SeriesKey[] series = seriesReader.apply(in);
-        Shape[] shapes = readShapes(in);
+        Shape[] shapes = ShapesCodec.read(in);
         Stamp[] stamps = readStamps(in);
         long[] scratch = new long[size];
         int[] seriesOf = Runs.readIndexes(in, scratch, size, series.length, "series");
@@ -182,15 +182,7 @@ public final class RowsCodec {
     }
 
     private static void writeTables(ByteWriter out, Rows rows) {
-        out.writeUnsigned(rows.shapeCount());
-        for (int i = 0; i < rows.shapeCount(); i++) {
-            Shape shape = rows.shapeAt(i);
-            out.writeUnsigned(shape.size());
-            for (Shape.Column column : shape.columns()) {
-                out.writeByte(column.type().code());
-                out.writeText(column.name());
-            }
-        }
+        ShapesCodec.write(out, rows);
         out.writeUnsigned(rows.stampCount());
         for (int i = 0; i < rows.stampCount(); i++) {
             StampCodec.write(out, rows.stampAt(i));
@@ -203,24 +195,6 @@ public final class RowsCodec {
             series[i] = in.readSeries();
         }
         return series;
-    }
-
-    static Shape[] readShapes(ByteReader in) {
-        Shape[] shapes = new Shape[in.readCount(in.remaining() / 3, "shapes")];
-        for (int i = 0; i < shapes.length; i++) {
-            int size = in.readCount(in.remaining() / 2, "fields");
-            List<Shape.Column> columns = new ArrayList<>(size);
-            for (int column = 0; column < size; column++) {
-                FieldType type = typeOf(in.readByte());
-                columns.add(new Shape.Column(in.readText(), type));
-            }
-            try {
-                shapes[i] = new Shape(columns);
-            } catch (IllegalArgumentException e) {
-                throw new MalformedException("shape " + i + ": " + e.getMessage(), e);
-            }
-        }
-        return shapes;
     }
 
     static FieldType typeOf(int code) {

@@ -43,7 +43,7 @@ public final class RowsInParts {
             seriesAt[i] = body.position();
             body.skip(body.readCount(body.remaining(), "bytes of a series key"));
         }
-        shapes = RowsCodec.readShapes(body);
+        shapes = ShapesCodec.read(body);
         stamps = RowsCodec.readStamps(body);
         seriesOf = Runs.Cursor.over(body, size);
         shapeOf = Runs.Cursor.over(body, size);
@@ -52,17 +52,19 @@ public final class RowsInParts {
         slots = new Slots(seriesAt.length, shapes.length);
         int[] members = members();
         long values = 0;
+        long shapeBytes = 0;
         int textsAt = body.position();
         columns = new ColumnCursor[shapes.length][];
         for (int shape = 0; shape < shapes.length; shape++) {
             columns[shape] = new ColumnCursor[shapes[shape].size()];
             values += (long) members[shape] * columns[shape].length;
+            shapeBytes += shapes[shape].heapBytes();
             for (int column = 0; column < columns[shape].length; column++) {
                 columns[shape][column] =
                         ColumnCursor.over(body, shapes[shape].type(column), members[shape]);
             }
         }
-        heapBytes = 24L * size + Long.BYTES * values + body.position() - textsAt;
+        heapBytes = 24L * size + Long.BYTES * values + shapeBytes + body.position() - textsAt;
         body.end();
     }
 

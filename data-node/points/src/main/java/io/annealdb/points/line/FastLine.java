@@ -107,7 +107,7 @@ final class FastLine {
             }
             p++;
         }
-        lines.add(series, at, keyEnd, rowTime, set == null ? lines.findFieldSet() : set);
+        lines.add(series, at, keyEnd, rowTime, set == null ? lines.placeFields() : set.placement());
         return p + 1;
     }
 

@@ -1,6 +1,5 @@
 package io.annealdb.points.line;
 
-import io.annealdb.points.FieldType;
 import io.annealdb.points.Shape;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -22,7 +21,7 @@ final class FieldNames {
     private final FieldName[] names;
     private final int[] slots; // by hash: index + 1; 0 is free, as half of them are
     private final Shape shape;
-    private final int[] textColumns;
+
     private final int longestName;
     private final long heapBytes;
     private final boolean repeatsName;
@@ -32,21 +31,17 @@ final class FieldNames {
         this.repeatsName = repeatsName;
         this.names = new FieldName[line.size()];
         this.slots = new int[4 * Integer.highestOneBit(names.length)];
-        int[] texts = new int[shape.size()];
-        int textCount = 0;
+
         int longest = 0;
         long bytes = OVERHEAD_BYTES;
         for (int field = 0; field < names.length; field++) {
             names[field] = new FieldName(line.rawName(field), line.type(field), columns[field]);
             longest = Math.max(longest, names[field].length());
             bytes += OVERHEAD_BYTES + 3L * names[field].length();
-            if (line.type(field) == FieldType.STRING && columns[field] != FieldName.NO_COLUMN) {
-                texts[textCount++] = columns[field];
-            }
+
             slots[slotOf(line, field)] = field + 1;
         }
-        this.textColumns = Arrays.copyOf(texts, textCount);
-        Arrays.sort(textColumns);
+
         this.longestName = longest;
         this.heapBytes = bytes;
     }
@@ -88,13 +83,13 @@ final class FieldNames {
         return slot;
     }
 
+    /** In the order of the line that these were made of. */
     FieldName get(int index) {
         return names[index];
     }
 
-    /** In the order of the line that these were made of. */
-    FieldName[] toArray() {
-        return Arrays.copyOf(names, names.length);
+    int size() {
+        return names.length;
     }
 
     /** Then the later field counts, so that these hold in their first order alone. */
@@ -104,11 +99,6 @@ final class FieldNames {
 
     Shape shape() {
         return shape;
-    }
-
-    /** The columns of the shape that hold strings. */
-    int[] textColumns() {
-        return textColumns;
     }
 
     /** In bytes, with its '='. */

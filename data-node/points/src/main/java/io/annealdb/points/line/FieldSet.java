@@ -9,8 +9,8 @@ import java.util.stream.IntStream;
 final class FieldSet {
     private final FieldNames names;
     private final long hash;
-    private final int shapeIndex;
-    private FieldName[] order;
+    private final Placement placement;
+    private final FieldName[] order;
 
     /** For each of the names the last attempt that has found it. */
     private final int[] foundIn;
@@ -20,9 +20,23 @@ final class FieldSet {
     FieldSet(FieldNames names, long hash, int shapeIndex) {
         this.names = names;
         this.hash = hash;
-        this.shapeIndex = shapeIndex;
-        this.order = names.toArray();
+        this.order = new FieldName[names.size()];
         this.foundIn = new int[order.length];
+        this.placement = new Placement(this, order.length);
+        placement.shape = names.shape();
+        placement.shapeIndex = shapeIndex;
+        takeFirstOrder();
+    }
+
+    private void takeFirstOrder() {
+        for (int field = 0; field < order.length; field++) {
+            put(field, field);
+        }
+    }
+
+    private void put(int field, int index) {
+        order[field] = names.get(index);
+        placement.columns[field] = order[field].column();
     }
 
     /** Takes the order of a hashed line, if that has exactly these fields. */
@@ -37,11 +51,11 @@ final class FieldSet {
         for (int field = 0; field < order.length; field++) {
             int index = names.indexOf(line, field);
             if (index < 0 || foundIn[index] == attempt) {
-                order = names.toArray();
+                takeFirstOrder();
                 return false;
             }
             foundIn[index] = attempt;
-            order[field] = names.get(index);
+            put(field, index);
         }
         return true;
     }
@@ -62,17 +76,7 @@ final class FieldSet {
         return names;
     }
 
-    /** Copies values from the order of the line into the shape's, from an offset on. */
-    void place(long[] bits, long[] values, int offset) {
-        for (int field = 0; field < order.length; field++) {
-            int column = order[field].column();
-            if (column != FieldName.NO_COLUMN) {
-                values[offset + column] = bits[field];
-            }
-        }
-    }
-
-    int shapeIndex() {
-        return shapeIndex;
+    Placement placement() {
+        return placement;
     }
 }

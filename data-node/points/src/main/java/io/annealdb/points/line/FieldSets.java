@@ -6,10 +6,18 @@ import java.util.Map;
 
 /** The sets of fields that a body's lines have shown so far, and the shapes they lead to. */
 final class FieldSets {
+    /**
+     * Of the sets that a body makes at their first line. Any other has to come twice, since a set
+     * costs ten times as much as a line without one.
+     */
+    private static final int EAGER_FIELDS_MAX = 1_024;
+
     private final KnownFieldNames known;
     private final Map<Shape, Integer> shapes = new LinkedHashMap<>(); // with their indexes
     private FieldSet[] slots = new FieldSet[32]; // by hash; null is free, as half of them are
     private int count;
+    private int newFields; // of the sets that were made
+    private BodyColumns columns; // null until it is needed
 
     FieldSets(KnownFieldNames known) {
         this.known = known;
@@ -19,24 +27,43 @@ final class FieldSets {
         return shapes.keySet().toArray(new Shape[shapes.size()]);
     }
 
-    /** The set of a line's fields, in its order; null if none of them is stored. */
-    FieldSet find(LineFields line) {
+    /** Valid until the next call; null if none of the line's fields is stored. */
+    Placement place(LineFields line) {
         long hash = line.hashAll();
+        FieldSet set = find(line, hash);
+        if (set == null && newFields >= EAGER_FIELDS_MAX) {
+            columns = columns == null ? new BodyColumns() : columns;
+            Placement once = columns.place(line);
+            if (once != null && shapes.putIfAbsent(once.shape, shapes.size()) == null) {
+                once.shapeIndex = shapes.size() - 1;
+                return once;
+            }
+        }
+        set = set == null ? make(line, hash) : set;
+        return set == null ? null : set.placement();
+    }
+
+    /** The set of a line's fields, in its order; null if it is not known. */
+    private FieldSet find(LineFields line, long hash) {
         FieldSet met = slots[slotOf(hash)];
         if (met != null && met.arrange(line)) {
             return met;
         }
         FieldNames earlier = known.get(hash);
-        if (earlier != null) {
-            FieldSet set = setOf(earlier, hash);
-            if (set.arrange(line)) {
-                return enter(set);
-            }
+        if (earlier == null) {
+            return null;
         }
+        FieldSet set = setOf(earlier, hash);
+        return set.arrange(line) ? enter(set) : null;
+    }
+
+    /** Null if none of the fields is stored. */
+    private FieldSet make(LineFields line, long hash) {
         FieldNames names = FieldNames.of(line);
         if (names == null) {
             return null;
         }
+        newFields += names.size();
         if (!names.repeatsName()) {
             known.put(hash, names);
         }
@@ -48,7 +75,7 @@ final class FieldSets {
     }
 
     private FieldSet enter(FieldSet set) {
-        shapes.put(set.names().shape(), set.shapeIndex());
+        shapes.put(set.names().shape(), set.placement().shapeIndex);
         if (2 * ++count > slots.length) {
             grow();
         }

@@ -124,7 +124,7 @@ final class LineParser {
         for (int field = 0; field < fields.size(); field++) {
             parseValue(field);
         }
-        add(known.find(body, from, keyEnd), from, keyEnd, time, fieldSets.find(fields));
+        add(known.find(body, from, keyEnd), from, keyEnd, time, placeFields());
     }
 
     private static BadLineException keyTooLong(int bytes) {
@@ -270,8 +270,8 @@ final class LineParser {
         fields.add(from, to, type);
     }
 
-    FieldSet findFieldSet() {
-        return fieldSets.find(fields);
+    Placement placeFields() {
+        return fieldSets.place(fields);
     }
 
     /** Reads a key that is new; {@link #add} takes it from there. */
@@ -288,14 +288,14 @@ final class LineParser {
      * Adds the row of a good line, unless it names a tag, or nothing but a field, {@code time}.
      *
      * @param of the entry of its series, or null if {@link KeyScanner} has just read the key
-     * @param set null without a field that can be stored
+     * @param placement null without a field that can be stored
      */
-    void add(KeyMemory.Entry of, int keyFrom, int keyEnd, long time, FieldSet set) {
+    void add(KeyMemory.Entry of, int keyFrom, int keyEnd, long time, Placement placement) {
         if (of == null && keys.hasTag(FieldNames.TIME)) {
             refuse("invalid tag key: input tag", keys.key(keyFrom));
             return;
         }
-        if (set == null) {
+        if (placement == null) {
             refuse("invalid field name: input field", of == null ? keys.key(keyFrom) : of.key());
             return;
         }
@@ -305,10 +305,10 @@ final class LineParser {
             last.followedBy(entry);
         }
         last = entry;
-        lastSet = set;
+        lastSet = placement.set;
         int index = series.enter(entry);
-        series.fieldSet(index, set);
-        rows.add(index, time, set, bits, body);
+        series.fieldSet(index, placement.set);
+        rows.add(index, time, placement, bits, body);
     }
 
     private void refuse(String what, SeriesKey key) {

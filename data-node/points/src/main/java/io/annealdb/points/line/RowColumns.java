@@ -1,5 +1,6 @@
 package io.annealdb.points.line;
 
+import io.annealdb.points.FieldType;
 import io.annealdb.points.Rows;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.Shape;
@@ -27,7 +28,7 @@ final class RowColumns {
     }
 
     /** Adds a row whose values stand, in the order of the line, in an array of bits. */
-    void add(int series, long time, FieldSet set, long[] bits, byte[] body) {
+    void add(int series, long time, Placement placement, long[] bits, byte[] body) {
         if (size == times.length) {
             int larger = size * 2;
             seriesOf = Arrays.copyOf(seriesOf, larger);
@@ -35,18 +36,21 @@ final class RowColumns {
             times = Arrays.copyOf(times, larger);
             valuesAt = Arrays.copyOf(valuesAt, larger);
         }
-        int width = set.names().shape().size();
+        Shape shape = placement.shape;
+        int width = shape.size();
         if (values.length - valueCount < width) {
             values = Arrays.copyOf(values, Math.max(values.length * 2, valueCount + width));
         }
         seriesOf[size] = series;
-        shapeOf[size] = set.shapeIndex();
+        shapeOf[size] = placement.shapeIndex;
         times[size] = time;
         valuesAt[size++] = valueCount;
-        set.place(bits, values, valueCount);
-        for (int column : set.names().textColumns()) {
-            long span = values[valueCount + column];
-            values[valueCount + column] = text(body, Spans.from(span), Spans.to(span));
+        placement.place(bits, values, valueCount);
+        for (int column = 0; shape.hasStrings() && column < width; column++) {
+            if (shape.type(column) == FieldType.STRING) {
+                long span = values[valueCount + column];
+                values[valueCount + column] = text(body, Spans.from(span), Spans.to(span));
+            }
         }
         valueCount += width;
     }

@@ -9,6 +9,7 @@ import io.annealdb.points.RowLines;
 import io.annealdb.points.Rows;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.Stamp;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
@@ -151,5 +152,20 @@ class RowsCodecTest {
         assertThatThrownBy(() -> decode(bytes))
                 .isInstanceOf(MalformedException.class)
                 .hasMessageContaining("version 2");
+    }
+
+    @Test
+    void shapesThatAreReadShareTheirColumns() {
+        Rows.Builder out = Rows.builder();
+        for (String other : List.of("größe", "\u0080", "温度", "x".repeat(200))) {
+            FieldValue one = new FieldValue.IntegerValue(1);
+            out.add(SeriesKey.ofCanonical("m"), 1, Stamp.NONE, Map.of("a", one, other, one));
+        }
+        Rows rows = out.build();
+
+        Rows read = decode(RowsCodec.encode(rows));
+
+        assertThat(RowLines.of(read)).isEqualTo(RowLines.of(rows));
+        assertThat(read.shape(3).column(0)).isSameAs(read.shape(0).column(0));
     }
 }

@@ -13,6 +13,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** The fast way may take or leave a line, but never take it otherwise than the slow way. */
@@ -186,5 +187,39 @@ class FastLineTest {
             ParsedLines parsed = LineProtocol.parse(body, length, Precision.SECOND, round);
             assertThat(parsed.rows().size() + parsed.errors().size()).isLessThanOrEqualTo(length);
         }
+    }
+
+    @Test
+    void linesWithEverOtherFieldsAreReadAsEachByItselfAndShareTheirColumns() {
+        Random random = new Random(2);
+        List<String> fields = new ArrayList<>(List.of("time=3", "f1=7", "f2=\"twice\"", "a\\ b=t"));
+        for (int field = 0; field < 40; field++) {
+            fields.add(
+                    "f"
+                            + field
+                            + "="
+                            + List.of("%di", "%d.5", "\"%d\"").get(field % 3).formatted(field));
+        }
+        StringBuilder text = new StringBuilder();
+        for (int line = 0; line < 2_000; line++) {
+            Collections.shuffle(fields, random);
+            String some = String.join(",", fields.subList(0, 2 + random.nextInt(8)));
+            text.append(
+                    "m,host=%d %s %d\n"
+                            .formatted(line % 3, some, line)
+                            .repeat(line % 9 == 0 ? 3 : 1));
+        }
+        byte[] body = text.toString().getBytes(StandardCharsets.UTF_8);
+        List<String> expected = new ArrayList<>();
+        oneByOne(body, expected, expected);
+
+        Rows rows = LineProtocol.parse(body, body.length, Precision.NANOSECOND, 42).rows();
+
+        assertThat(RowLines.of(rows)).isEqualTo(expected);
+        List<Shape> shapes = IntStream.range(0, rows.shapeCount()).mapToObj(rows::shapeAt).toList();
+        assertThat(shapes).doesNotHaveDuplicates();
+        Set<Shape.Column> objects = Collections.newSetFromMap(new IdentityHashMap<>());
+        shapes.forEach(shape -> objects.addAll(shape.columns()));
+        assertThat(objects).hasSizeLessThan((int) rows.valueCount() / 2);
     }
 }

@@ -40,7 +40,7 @@ final class CacheRun extends Run {
         size = places.length;
         keys = new long[size];
         if (knownTimes == null) {
-            times(cache, places, keys);
+            cache.times(places, keys);
         } else {
             System.arraycopy(knownTimes, knownTimes.length - size, keys, 0, size);
         }
@@ -62,20 +62,7 @@ final class CacheRun extends Run {
 
     @Override
     protected void loadStamps(int from, int to) {
-        stamps = new int[places.length];
-        stampNumbers(cache, places, stamps);
+        stamps = cache.stampNumbers(places);
         stampTable = cache.stamps();
-    }
-
-    private static void times(RowCache cache, long[] places, long[] into) {
-        for (int i = 0; i < places.length; i++) {
-            into[i] = cache.time(places[i]);
-        }
-    }
-
-    private static void stampNumbers(RowCache cache, long[] places, int[] into) {
-        for (int i = 0; i < places.length; i++) {
-            into[i] = cache.stampNumber(places[i]);
-        }
     }
 }

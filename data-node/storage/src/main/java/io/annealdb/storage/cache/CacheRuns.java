@@ -11,6 +11,7 @@ import io.annealdb.storage.merge.LaneColumns;
 import io.annealdb.storage.merge.Run;
 import io.annealdb.storage.merge.StampTable;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,6 +19,13 @@ import java.util.Map;
 
 /** The rows that a cache holds of one series below a mark and behind another, in order of time. */
 public final class CacheRuns {
+    /**
+     * Rows of more shapes are read one by one, unless each has {@link #RUN_ROWS_MIN} on average.
+     */
+    private static final int SHAPES_MAX = 8;
+
+    private static final int RUN_ROWS_MIN = 16;
+
     private final RowCache cache;
     private final long[] places;
     private final int first;
@@ -263,7 +271,7 @@ public final class CacheRuns {
     }
 
     public Shape shape(int row) {
-        return cache.shape(cache.shapeNumber(places[first + row]));
+        return cache.shapeAt(places[first + row]);
     }
 
     /**
@@ -310,12 +318,23 @@ public final class CacheRuns {
         return ordered(cache, all, 0, Math.max(lastPlace, Longs.max(older)));
     }
 
-    /** Shapes that occur. */
+    /** Together they have the fields that occur. */
     public Collection<Shape> shapes() {
-        return Each.map(byShape().keySet(), cache::shape);
+        long[] sparse = byShape().get(SparseRow.LAYOUT);
+        if (sparse == null) {
+            return Each.map(byShape().keySet(), cache::shape);
+        }
+        BitSet numbers = new BitSet();
+        for (int i = first; i < places.length; i++) {
+            cache.markShapes(places[i], numbers);
+        }
+        return numbers.stream().mapToObj(cache::shape).toList();
     }
 
-    /** The places of the rows by the number of their shape; mostly there is one. */
+    /**
+     * The places of the rows by the number of their shape; mostly there is one. Those that are read
+     * one by one are under {@link SparseRow#LAYOUT}.
+     */
     private Map<Integer, long[]> byShape() {
         if (byShape == null) {
             byShape = isEmpty() ? Map.of() : split();
@@ -330,7 +349,10 @@ public final class CacheRuns {
             end++;
         }
         if (end == places.length) {
-            return Map.of(shape, first == 0 ? places : Arrays.copyOfRange(places, first, end));
+            return allUnder(shape);
+        }
+        if (areScattered()) {
+            return allUnder(SparseRow.LAYOUT);
         }
         long[] sorted = new long[rows()]; // the shape above, the row below
         Arrays.setAll(
@@ -349,9 +371,35 @@ public final class CacheRuns {
         return split;
     }
 
-    /** A run for each shape that feeds one of the lanes. */
+    private Map<Integer, long[]> allUnder(int number) {
+        return Map.of(
+                number, first == 0 ? places : Arrays.copyOfRange(places, first, places.length));
+    }
+
+    /** Whether runs of one shape each would be many and short. */
+    private boolean areScattered() {
+        int shapesMax = Math.max(SHAPES_MAX, rows() / RUN_ROWS_MIN);
+        BitSet seen = new BitSet();
+        int shapes = 0;
+        for (int i = first; i < places.length && shapes <= shapesMax; i++) {
+            int number = cache.shapeNumber(places[i]);
+            if (number == SparseRow.LAYOUT) {
+                shapes++;
+            } else if (!seen.get(number)) {
+                seen.set(number);
+                shapes++;
+            }
+        }
+        return shapes > shapesMax;
+    }
+
+    /** Adds runs of the rows that feed one of the lanes. */
     public void addRuns(Column[] lanes, LaneColumns known, List<Run> to) {
         for (Map.Entry<Integer, long[]> rows : byShape().entrySet()) {
+            if (rows.getKey() == SparseRow.LAYOUT) {
+                SparseCacheRun.addRuns(cache, rows.getValue(), lanes, known, to);
+                continue;
+            }
             Shape shape = cache.shape(rows.getKey());
             Feed feed = known.of(lanes, shape);
             if (!feed.isEmpty()) {

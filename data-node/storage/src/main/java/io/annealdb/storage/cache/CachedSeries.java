@@ -68,8 +68,8 @@ public final class CachedSeries {
     }
 
     /** Counts in a row that is about to be entered. */
-    void add(long time, int shapeNumber) {
-        shapeBits |= bitOf(shapeNumber);
+    void add(long time, long bitsOfShapes) {
+        shapeBits |= bitsOfShapes;
         if (time < maxTime && lateNs >= 0) {
             lateNs = maxTime - time < 0 ? -1 : Math.max(lateNs, maxTime - time);
         }

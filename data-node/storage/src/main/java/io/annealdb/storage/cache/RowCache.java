@@ -10,6 +10,7 @@ import io.annealdb.points.Stamp;
 import io.annealdb.storage.merge.RareFields;
 import io.annealdb.storage.merge.StampTable;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
 import org.roaringbitmap.RoaringBitmap;
@@ -21,13 +22,15 @@ import org.roaringbitmap.RoaringBitmap;
  *   time 64 │ place of the series' row before 40, layout 24 │ stamp 32 │ values: see {@link RowLayout}
  * </pre>
  *
+ * <p>Or it is a {@link SparseRow}.
+ *
  * <p>Appends happen under the shard's lock. A reader takes {@link #mark()} under that lock and then
  * reads without it what lies below the mark: nothing there changes any more. A place is the chunk's
  * number and the offset in it, so places ascend in order of arrival.
  */
 public final class RowCache {
     static final int HEAD_BITS = 2 * Long.SIZE + Integer.SIZE;
-    private static final int LAYOUT_BITS = 24;
+    static final int LAYOUT_BITS = 24;
     private static final int CHUNK_BITS = 20;
     private static final int FIRST_CHUNK = 32;
 
@@ -170,7 +173,13 @@ public final class RowCache {
     /** Whether each row has the shape of the last one that the cache holds of its series. */
     public boolean repeatsShapes(Rows batch, CachedSeries[] seriesOf) {
         int[] numbers = new int[batch.shapeCount()];
-        Arrays.setAll(numbers, shape -> layouts.of(batch.shapeAt(shape)).shapeNumber());
+        for (int shape = 0; shape < numbers.length; shape++) {
+            RowLayout layout = layouts.find(batch.shapeAt(shape));
+            if (layout == null) {
+                return false;
+            }
+            numbers[shape] = layout.shapeNumber();
+        }
         for (int row = 0; row < batch.size(); row++) {
             long last = seriesOf[batch.seriesIndex(row)].tail();
             if (last == CachedSeries.NO_ROW
@@ -192,24 +201,75 @@ public final class RowCache {
         RowLayout[] layoutOf = new RowLayout[batch.shapeCount()];
         int columns = 0;
         for (int i = 0; i < layoutOf.length; i++) {
-            layoutOf[i] = layouts.of(batch.shapeAt(i));
+            layoutOf[i] = layouts.find(batch.shapeAt(i));
             columns = Math.max(columns, batch.shapeAt(i).size());
         }
         int[] stampOf = numberStamps(batch);
         long[] values = new long[columns];
+        int[] numbers = new int[columns];
+        BitSet sparse = new BitSet(0); // the shapes of such rows
         for (int row = 0; row < batch.size(); row++) {
-            int shape = batch.shapeIndex(row);
-            copyValues(batch, row, layoutOf[shape], values);
-            while (!pack(layoutOf[shape], values)) {
-                layoutOf[shape] = layouts.widen(layoutOf[shape], values);
+            int index = batch.shapeIndex(row);
+            Shape shape = batch.shapeAt(index);
+            CachedSeries to = seriesOf[batch.seriesIndex(row)];
+            int stamp = stampOf[batch.stampIndex(row)];
+            copyValues(batch, row, shape, values);
+            if (layoutOf[index] == null && (sparse.get(index) || isWorthLayout(shape, to))) {
+                layoutOf[index] = layouts.of(shape);
             }
-            link(
-                    layoutOf[shape],
-                    batch.time(row),
-                    seriesOf[batch.seriesIndex(row)],
-                    stampOf[batch.stampIndex(row)]);
+            if (layoutOf[index] == null) {
+                sparse.set(index);
+                appendSparse(shape, values, numbers, batch.time(row), to, stamp);
+            } else {
+                layoutOf[index] = append(layoutOf[index], values, batch.time(row), to, stamp);
+            }
         }
         rows += batch.size();
+    }
+
+    /** Of a new shape: where there are many, only if the row before in its series had it too. */
+    private boolean isWorthLayout(Shape shape, CachedSeries of) {
+        long last = of.tail();
+        return !layouts.isCrowded()
+                || shape.size() == 1
+                || shape.size() > SparseRow.FIELDS_MAX
+                || last != CachedSeries.NO_ROW
+                        && isSparse(last)
+                        && SparseRow.mayHave(chunkOf(last), offset(last), shape);
+    }
+
+    /**
+     * @return the layout that the values have needed
+     */
+    private RowLayout append(
+            RowLayout first, long[] values, long time, CachedSeries to, int stamp) {
+        RowLayout layout = first;
+        makeRoom(layout.longs());
+        while (!layout.pack(values, chunks[chunk], used)) {
+            layout = layouts.widen(layout, values);
+            makeRoom(layout.longs());
+        }
+        savedBytes += (long) Long.BYTES * layout.savedLongs();
+        to.add(time, CachedSeries.bitOf(layout.shapeNumber()));
+        link(layout.number(), layout.longs(), time, to, stamp);
+        return layout;
+    }
+
+    /**
+     * @param numbers scratch space, as long as the values
+     */
+    private void appendSparse(
+            Shape shape, long[] values, int[] numbers, long time, CachedSeries to, int stamp) {
+        long shapeBits = 0;
+        for (int column = 0; column < shape.size(); column++) {
+            numbers[column] = layouts.numberOf(shape.column(column));
+            shapeBits |= CachedSeries.bitOf(numbers[column]);
+        }
+        int longs = SparseRow.longs(shape.size());
+        makeRoom(longs);
+        SparseRow.write(shape, numbers, values, chunks[chunk], used);
+        to.add(time, shapeBits);
+        link(SparseRow.LAYOUT, longs, time, to, stamp);
     }
 
     private int[] numberStamps(Rows batch) {
@@ -258,34 +318,29 @@ public final class RowCache {
     }
 
     /** With the cache's numbers for strings. */
-    private void copyValues(Rows batch, int row, RowLayout layout, long[] into) {
-        Shape shape = layout.shape();
+    private void copyValues(Rows batch, int row, Shape shape, long[] into) {
         batch.copyBits(row, shape.size(), into, 0);
-        for (int column = 0; layout.hasStrings() && column < shape.size(); column++) {
+        for (int column = 0; shape.hasStrings() && column < shape.size(); column++) {
             if (shape.type(column) == FieldType.STRING) {
                 into[column] = enter(batch.text(into[column]));
             }
         }
     }
 
-    /** Writes values after the last row; false if they do not fit into the layout. */
-    private boolean pack(RowLayout layout, long[] values) {
-        if (chunk < 0 || used + layout.longs() > chunks[chunk].length) {
-            addChunk(layout.longs());
+    private void makeRoom(int longs) {
+        if (chunk < 0 || used + longs > chunks[chunk].length) {
+            addChunk(longs);
         }
-        return layout.pack(values, chunks[chunk], used);
     }
 
     /** Makes a row of the values that were packed; with its place as the tail it can be found. */
-    private void link(RowLayout layout, long time, CachedSeries to, int stamp) {
+    private void link(int layout, int longs, long time, CachedSeries to, int stamp) {
         long[] target = chunks[chunk];
         int at = used;
         target[at] = time;
-        target[at + 1] = to.tail() << LAYOUT_BITS | layout.number();
+        target[at + 1] = to.tail() << LAYOUT_BITS | layout;
         target[at + 2] |= stamp;
-        used += layout.longs();
-        savedBytes += (long) Long.BYTES * layout.savedLongs();
-        to.add(time, layout.shapeNumber());
+        used += longs;
         to.setTail((long) chunk << CHUNK_BITS | at);
     }
 
@@ -479,7 +534,7 @@ public final class RowCache {
                     && StampTable.compare(
                                     stamps.hlc(number), stamps.rest(number), stamp.hlc(), rest)
                             > 0
-                    && test.accepts(time(place), shape(shapeNumber(place)))) {
+                    && test.accepts(time(place), shapeAt(place))) {
                 return true;
             }
         }
@@ -494,9 +549,57 @@ public final class RowCache {
         return chunkOf(place)[offset(place)];
     }
 
+    boolean isSparse(long place) {
+        return layoutNumber(chunkOf(place), offset(place)) == SparseRow.LAYOUT;
+    }
+
+    /** Of a row that is not sparse. */
+    RowLayout layout(long place) {
+        return layouts.get(layoutNumber(chunkOf(place), offset(place)));
+    }
+
+    /** {@link SparseRow#LAYOUT} for such a row. */
     int shapeNumber(long place) {
-        int number = layoutNumber(chunkOf(place), offset(place));
-        return layouts.get(number).shapeNumber();
+        return isSparse(place) ? SparseRow.LAYOUT : layout(place).shapeNumber();
+    }
+
+    /** Of a row; made anew for one that is sparse. */
+    Shape shapeAt(long place) {
+        if (!isSparse(place)) {
+            return layout(place).shape();
+        }
+        long[] rowsChunk = chunkOf(place);
+        Shape.Column[] columns = new Shape.Column[SparseRow.fields(rowsChunk, offset(place))];
+        Arrays.setAll(
+                columns,
+                field -> shape(SparseRow.shapeNumber(rowsChunk, offset(place), field)).column(0));
+        return Shape.of(columns);
+    }
+
+    /** Marks the numbers of shapes that together have the fields of a row. */
+    void markShapes(long place, BitSet numbers) {
+        if (!isSparse(place)) {
+            numbers.set(layout(place).shapeNumber());
+            return;
+        }
+        long[] rowsChunk = chunkOf(place);
+        for (int field = SparseRow.fields(rowsChunk, offset(place)) - 1; field >= 0; field--) {
+            numbers.set(SparseRow.shapeNumber(rowsChunk, offset(place), field));
+        }
+    }
+
+    void times(long[] places, long[] into) {
+        for (int i = 0; i < places.length; i++) {
+            into[i] = time(places[i]);
+        }
+    }
+
+    int[] stampNumbers(long[] places) {
+        int[] numbers = new int[places.length];
+        for (int i = 0; i < places.length; i++) {
+            numbers[i] = stampNumber(places[i]);
+        }
+        return numbers;
     }
 
     int stampNumber(long place) {
@@ -552,7 +655,14 @@ public final class RowCache {
      */
     void values(long place, int[] columns, long[] into) {
         long[] rowsChunk = chunkOf(place);
-        RowLayout layout = layouts.get(layoutNumber(rowsChunk, offset(place)));
+        if (isSparse(place)) {
+            int values = SparseRow.values(rowsChunk, offset(place));
+            for (int i = 0; i < columns.length; i++) {
+                into[i] = columns[i] < 0 ? 0 : rowsChunk[values + columns[i]];
+            }
+            return;
+        }
+        RowLayout layout = layout(place);
         for (int i = 0; i < columns.length; i++) {
             into[i] = columns[i] < 0 ? 0 : layout.value(rowsChunk, offset(place), columns[i]);
         }

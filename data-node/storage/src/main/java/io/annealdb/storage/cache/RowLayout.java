@@ -18,7 +18,7 @@ final class RowLayout {
     private final int number;
     private final int shapeNumber;
     private final Shape shape;
-    private final boolean hasStrings;
+
     private final int longs;
 
     /** Of each column's lowest bit, from the start of the row. */
@@ -37,7 +37,7 @@ final class RowLayout {
         this.unused = unused;
         offsets = new int[unused.length];
         toTop = new byte[unused.length];
-        boolean strings = false;
+
         int offset = RowCache.HEAD_BITS;
         for (int column = 0; column < unused.length; column++) {
             if (offset % Long.SIZE > unused[column]) {
@@ -46,9 +46,8 @@ final class RowLayout {
             offsets[column] = offset;
             offset += Long.SIZE - unused[column];
             toTop[column] = shape.type(column) == FieldType.FLOAT ? 0 : unused[column];
-            strings |= shape.type(column) == FieldType.STRING;
         }
-        hasStrings = strings;
+
         longs = (offset + Long.SIZE - 1) / Long.SIZE;
     }
 
@@ -107,10 +106,6 @@ final class RowLayout {
 
     Shape shape() {
         return shape;
-    }
-
-    boolean hasStrings() {
-        return hasStrings;
     }
 
     /** Of a row, with its head. */

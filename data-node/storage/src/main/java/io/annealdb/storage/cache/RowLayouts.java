@@ -23,11 +23,40 @@ final class RowLayouts {
     /** With its name, and its entries here and among those of the process. */
     private static final int COLUMN_BYTES = 160;
 
+    /**
+     * So much heap of layouts is always granted, and so much more for each column. Beyond that,
+     * shapes are combinations of optional fields, of which there is no end.
+     */
+    private static final int GRANTED_BYTES = 64 << 10;
+
+    private static final int GRANTED_COLUMN_BYTES = 1 << 10;
+
     private final Map<Shape, RowLayout> widest = new HashMap<>();
     private final Map<Shape.Column, Shape.Column> columns = new HashMap<>();
+    private final Map<Shape.Column, RowLayout> singles = new HashMap<>();
     private volatile RowLayout[] byNumber = new RowLayout[2];
     private int count;
     private long heapBytes;
+
+    /** As {@link #of}; null if the shape has none. */
+    RowLayout find(Shape shape) {
+        return widest.get(shape);
+    }
+
+    /** Whether a new shape has to prove that it comes again before it gets a layout. */
+    boolean isCrowded() {
+        return heapBytes > GRANTED_BYTES + (long) GRANTED_COLUMN_BYTES * columns.size();
+    }
+
+    /** The number of the shape that has just this column. */
+    int numberOf(Shape.Column column) {
+        RowLayout known = singles.get(column);
+        if (known == null) {
+            known = of(Shape.of(column));
+            singles.put(known.shape().column(0), known);
+        }
+        return known.shapeNumber();
+    }
 
     /** For the next row of a shape. */
     RowLayout of(Shape shape) {

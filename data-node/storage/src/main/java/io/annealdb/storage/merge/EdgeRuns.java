@@ -13,7 +13,7 @@ public final class EdgeRuns {
     private final List<Run> runs;
     private final boolean first;
 
-    /** By lane: the least key at which it is known to have a value. */
+    /** By lane: the least key at or before which it is known to have a value. */
     private final long[] certain;
 
     /**
@@ -27,8 +27,8 @@ public final class EdgeRuns {
         this.certain = new long[lanes];
         Arrays.fill(certain, Long.MAX_VALUE);
         for (Run run : runs) {
-            long key = run.firstKey(first);
-            if (key >= (first ? limit : ~limit) && !run.isTouchedBy(deletes)) {
+            if (run.firstKey(first) >= (first ? limit : ~limit) && !run.isTouchedBy(deletes)) {
+                long key = run instanceof SparseRun ? run.lastKey(first) : run.firstKey(first);
                 for (int place = 0; place < run.feed.size(); place++) {
                     int lane = run.feed.lane(place);
                     certain[lane] = Math.min(certain[lane], key);

@@ -1,6 +1,7 @@
 package io.annealdb.storage.merge;
 
 import java.util.Arrays;
+import java.util.BitSet;
 
 /**
  * Which columns of a shape feed which lanes; each such pair has a place, from 0. Its size goes with
@@ -32,6 +33,12 @@ public final class Feed {
         int[] all = new int[columnCount];
         Arrays.setAll(all, column -> column);
         return new Feed(columnCount, all, all);
+    }
+
+    /** Of a {@link SparseRun}, whose places are no columns. */
+    public static Feed ofLanes(int laneCount, BitSet fed) {
+        int[] lanes = fed.stream().toArray();
+        return new Feed(laneCount, lanes, lanes);
     }
 
     public boolean isEmpty() {

@@ -15,7 +15,7 @@ public final class LaneColumns {
     /**
      * With more lanes for each column of a shape, its columns are looked up instead of the lanes.
      */
-    private static final int SPARSE_SHARE = 64;
+    private static final int SPARSE_SHARE = 8;
 
     /** By identity: files and caches have equal shapes of their own, whose columns are many. */
     private final Map<Shape, Feed> byShape = new IdentityHashMap<>(2);
@@ -56,13 +56,21 @@ public final class LaneColumns {
     }
 
     private Feed byColumns(Shape shape) {
-        int[] fed =
-                shape.columns().stream()
-                        .mapToInt(column -> laneOf.getOrDefault(column, -1))
-                        .filter(lane -> lane >= 0)
-                        .sorted()
-                        .toArray();
-        int[] columns = Arrays.stream(fed).map(lane -> shape.indexOf(lanes[lane])).toArray();
+        long[] pairs = new long[shape.size()]; // the lane above, the column below
+        int count = 0;
+        for (int column = 0; column < pairs.length; column++) {
+            Integer lane = laneOf.get(shape.column(column));
+            if (lane != null) {
+                pairs[count++] = (long) lane << Integer.SIZE | column;
+            }
+        }
+        Arrays.sort(pairs, 0, count);
+        int[] fed = new int[count];
+        int[] columns = new int[count];
+        for (int place = 0; place < count; place++) {
+            fed[place] = (int) (pairs[place] >>> Integer.SIZE);
+            columns[place] = (int) pairs[place];
+        }
         return new Feed(lanes.length, fed, columns);
     }
 
@@ -73,7 +81,7 @@ public final class LaneColumns {
         int next = 0;
         for (int lane = 0; lane < lanes.length; lane++) {
             // Both are mostly in one order: then the first look finds it.
-            boolean there = next < shape.size() && shape.columns().get(next).equals(lanes[lane]);
+            boolean there = next < shape.size() && shape.column(next).equals(lanes[lane]);
             int found = there ? next : shape.indexOf(lanes[lane]);
             if (found >= 0) {
                 fed[count] = lane;

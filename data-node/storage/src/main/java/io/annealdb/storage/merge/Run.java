@@ -8,9 +8,10 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Rows of one series and one shape in order of time, then stamp: a block of a file, or what a cache
- * holds. It knows its first and last time before it is loaded. Times stand as <em>keys</em>: as
- * they are for an ascending merge, complemented for a descending one, so that keys always ascend.
+ * Rows of one series in order of time, then stamp: a block of a file, or what a cache holds. They
+ * have one shape, unless it is a {@link SparseRun}. It knows its first and last time before it is
+ * loaded. Times stand as <em>keys</em>: as they are for an ascending merge, complemented for a
+ * descending one, so that keys always ascend.
  */
 public abstract class Run {
     /** Values of a lane that is skipped; never changed. */
@@ -35,7 +36,7 @@ public abstract class Run {
     protected int[] stamps;
     protected StampTable stampTable;
 
-    /** Whether no two rows share a time. */
+    /** False where two rows may share a time. */
     protected boolean unique = true;
 
     int at;
@@ -199,7 +200,7 @@ public abstract class Run {
     protected abstract void loadStamps(int from, int to);
 
     /** Loads times and values, and cuts them to {@code [from, to]}. */
-    final void open(boolean ascending, long from, long to) {
+    void open(boolean ascending, long from, long to) {
         openTimes(ascending, from, to);
         for (int place = 0; place < bits.length && at < size; place++) {
             decode(place);
@@ -233,6 +234,11 @@ public abstract class Run {
             keys[i] = ~keys[i];
         }
         reverse(keys, size);
+    }
+
+    /** The offset of the next row of an open run, in ascending order of time. */
+    final int nextRow() {
+        return descending ? decoded - 1 - at : at;
     }
 
     /** Loads the stamps of an open run, unless it has them. */

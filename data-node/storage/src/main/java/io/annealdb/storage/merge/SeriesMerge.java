@@ -49,6 +49,11 @@ public final class SeriesMerge {
     /** How many runs were active when the next was found out; 0 after one was added. */
     private int examined;
 
+    private final SparseRun.ValueSink challenger = this::challenge;
+
+    /** Of the row that competes. */
+    private int rowStamp;
+
     private boolean needsStamps;
     private List<Delete> deletes = List.of();
     private boolean ascending;
@@ -396,7 +401,7 @@ public final class SeriesMerge {
         for (int i = active.size() - 1; i >= 0; i--) {
             Run run = active.get(i);
             while (run.at < run.size && run.keys[run.at] == key) {
-                any |= compete(run, row, time, byStamps || run.isTouchedBy(deletes));
+                any |= compete(run, time, byStamps || run.isTouchedBy(deletes));
                 run.at++;
             }
             if (run.at == run.size) {
@@ -430,7 +435,7 @@ public final class SeriesMerge {
         return false;
     }
 
-    private boolean compete(Run run, int row, long time, boolean byStamps) {
+    private boolean compete(Run run, long time, boolean byStamps) {
         int stamp = 0;
         if (byStamps) {
             run.openStamps();
@@ -442,8 +447,15 @@ public final class SeriesMerge {
             }
             stamp = out.stamps.add(hlc, rest);
         }
+        rowStamp = stamp;
+        if (run instanceof SparseRun sparse) {
+            sparse.read(run.nextRow(), challenger);
+            return true;
+        }
         for (int place = 0; place < run.feed.size(); place++) {
-            challenge(run, place, row, stamp);
+            long value = run.bits[place][run.at];
+            byte[][] texts = run.texts[place];
+            challenge(run.feed.lane(place), value, texts == null ? null : texts[(int) value]);
         }
         return !run.feed.isEmpty();
     }
@@ -465,13 +477,12 @@ public final class SeriesMerge {
         return false;
     }
 
-    private void challenge(Run run, int place, int row, int stamp) {
-        int lane = run.feed.lane(place);
+    /** Offers a value of the row that competes to the row that is being merged. */
+    private void challenge(int lane, long value, byte[] text) {
+        int row = out.size;
         int holder = out.stampOf[lane][row];
-        long value = run.bits[place][run.at];
-        byte[] text = run.texts[place] == null ? null : run.texts[place][(int) value];
         if (holder >= 0) {
-            int order = out.stamps.compare(stamp, out.stamps, holder);
+            int order = out.stamps.compare(rowStamp, out.stamps, holder);
             if (order < 0) {
                 return;
             }
@@ -479,7 +490,7 @@ public final class SeriesMerge {
                 return;
             }
         }
-        out.stampOf[lane][row] = stamp;
+        out.stampOf[lane][row] = rowStamp;
         out.bits[lane][row] = text == null ? value : out.addText(text);
     }
 

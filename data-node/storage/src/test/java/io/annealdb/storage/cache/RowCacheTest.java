@@ -115,6 +115,38 @@ class RowCacheTest {
         assertThat(tenFields(4_000, 5, 100).size().backlog()).isLessThan(wide.size().backlog() / 2);
     }
 
+    @Test
+    void combinationsOfOptionalFieldsGetNoLayoutsButAShapeThatComesAgainDoes() {
+        Random random = new Random(1);
+        RowCache cache = new RowCache();
+        Rows.Builder optional = Rows.builder();
+        for (int row = 0; row < 10_000; row++) {
+            optional.add(KEY, row, new Stamp(1, 1, 1), fields(random.ints(10, 0, 80)));
+        }
+        Rows rows = optional.build();
+        append(cache, rows);
+
+        assertThat(cache.size().heap()).isLessThan(200L * rows.size());
+        long[] places = places(cache, rows.size());
+        for (int row = 0; row < places.length; row++) {
+            assertThat(cache.shapeAt(places[row])).isEqualTo(rows.shape(row));
+        }
+        for (int row = 0; row < 2; row++) {
+            append(
+                    cache,
+                    Rows.builder()
+                            .add(KEY, row, new Stamp(2, 1, 1), fields(IntStream.range(0, 30)))
+                            .build());
+            assertThat(cache.isSparse(cache.held(KEY).tail())).isEqualTo(row == 0);
+        }
+    }
+
+    private static Map<String, FieldValue> fields(IntStream numbers) {
+        Map<String, FieldValue> fields = new HashMap<>();
+        numbers.forEach(field -> fields.put("f" + field, new FieldValue.IntegerValue(field)));
+        return fields;
+    }
+
     private static RowCache tenFields(int hosts, int rowsEach, long value) {
         Map<String, FieldValue> fields = new HashMap<>();
         for (int field = 0; field < 10; field++) {

@@ -3,6 +3,7 @@ package io.annealdb.query;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Lists;
+import com.google.common.collect.Maps;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -181,5 +182,99 @@ class DifferentFieldsTest {
         assertThat(Answer.of(cluster, statement).lines()).hasSize(400);
         int shards = 2;
         assertThat(cluster.totals()).isBetween(2 * shards, 64 * shards);
+    }
+
+    /** As the metrics of Prometheus: few labels of many each. The last has none at all. */
+    private void writeOwnTags() {
+        for (int m = 0; m < 60; m++) {
+            String name = "m%03d".formatted(m);
+            measurements.add(name);
+            for (int point = 0; point < 8; point++) {
+                String tags =
+                        ",own%d=%d,zone=z%d".formatted(m, point % 2, point / 2 % 2)
+                                + (point % 3 == 0 ? ",rare" + m + "=x" : "");
+                cluster.write(
+                        "db",
+                        "%s%s v=%d,w%d=1 %d"
+                                .formatted(
+                                        name, m == 59 ? "" : tags, point * m, m % 7, point * 300));
+            }
+        }
+    }
+
+    /** What INTO writes of an answer: neither empty tags nor nulls. */
+    private List<String> points(String statement) {
+        List<String> points = new ArrayList<>();
+        QueryContext context =
+                Contexts.alone("db", null, Answer.NOW, QueryLimits.NONE, () -> false);
+        try (QueryResult result = Answer.begin(cluster, statement, context)) {
+            result.forEachRemaining(series ->
+                    series.rows()
+                            .forEachRemaining(row -> {
+                                for (int column = 1; column < row.length; column++) {
+                                    if (row[column] != null
+                                            && series.columns()
+                                                    .get(column)
+                                                    .matches("(.*_)?v|own3")) {
+                                        points.add(
+                                                "%s %s %s=%s %s"
+                                                        .formatted(
+                                                                series.name(),
+                                                                Maps.filterValues(
+                                                                        new TreeMap<>(
+                                                                                series.tags()),
+                                                                        value -> !value.isEmpty()),
+                                                                series.columns().get(column),
+                                                                row[column],
+                                                                row[0]));
+                                    }
+                                }
+                            }));
+        }
+        return points;
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    mean(*)                 | time(500ns), *
+                    max(*)                  | time(500ns), * fill(7)
+                    difference(sum(v)) AS v | time(500ns), /^[or].*[^2]$/, absent
+                    v * 2                   | *
+                    v, own3                 | *
+                    count(v) AS v           | * SLIMIT 2 SOFFSET 1
+                    """)
+    void copiesHaveTheGroupsOfTheAnswer(String columns, String groups) {
+        writeOwnTags();
+        String statement = "SELECT %s %s FROM /.*/ WHERE time >= 0 AND time < 2500 GROUP BY %s";
+
+        assertThat(points(statement.formatted(columns, "INTO other..:MEASUREMENT", groups)))
+                .hasSizeGreaterThan(100)
+                .containsExactlyInAnyOrderElementsOf(
+                        points(statement.formatted(columns, "", groups)));
+    }
+
+    @Test
+    void copiesAreNotGroupedByTheTagsOfAllMeasurements() {
+        writeOwnTags();
+        String statement = "SELECT mean(v) INTO other..:MEASUREMENT FROM /.*/ GROUP BY *";
+
+        assertThat(Answer.once(cluster, statement).lines())
+                .hasSizeGreaterThan(300)
+                .allMatch(line -> line.split("=").length < 40);
+    }
+
+    @Test
+    void aTagThatAMeasurementHasGainedSinceTheLastCopyKeepsItsSeriesApart() {
+        cluster.elsewhere().keepingNames(1 << 20);
+        writeOwnTags();
+        String statement = "SELECT sum(v) AS v INTO other..:MEASUREMENT FROM /.*/ GROUP BY *";
+        points(statement);
+
+        cluster.write("db", "m001,own1=0,own50=new,zone=z0 v=9 5");
+
+        assertThat(points(statement)).contains("m001 {own1=0, own50=new, zone=z0} v=9.0 0");
     }
 }

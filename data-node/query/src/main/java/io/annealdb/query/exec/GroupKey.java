@@ -64,7 +64,13 @@ public final class GroupKey implements Comparable<GroupKey> {
     static GroupKey read(ByteReader in, List<String> tags, ByteWriter text) {
         text.clear();
         for (int part = 0; part <= tags.size(); part++) {
-            append(in.readBlock(), text);
+            int length = in.readCount(in.remaining(), "bytes");
+            if (length == 0) { // as most are, where measurements have different tags
+                text.writeByte(0);
+                text.writeByte(0);
+            } else {
+                append(in.readBytes(length), text);
+            }
         }
         return new GroupKey(tags, text.toBytes());
     }

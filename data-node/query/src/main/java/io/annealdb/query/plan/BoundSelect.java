@@ -53,7 +53,13 @@ public record BoundSelect(
         FieldExpansion expansion = new FieldExpansion(select, schema);
         List<SelectStatement.Field> fields = typedFields(expansion, schema);
         int pointTags = expansion.pointTags().size();
-        return of(select, schema, fields, columnNames(fields, pointTags), pointTags);
+        return of(
+                select,
+                schema,
+                fields,
+                columnNames(fields, pointTags),
+                pointTags,
+                expansion.dimensions());
     }
 
     /** One for each output. */
@@ -73,7 +79,8 @@ public record BoundSelect(
             Schema schema,
             List<SelectStatement.Field> fields,
             List<String> columnNames,
-            int pointTags) {
+            int pointTags,
+            List<String> dimensions) {
         CallBinder binder = new CallBinder(select.interval(), schema.tagsHaveRows());
         List<FieldType> types = new ArrayList<>();
         fields.forEach(
@@ -96,7 +103,7 @@ public record BoundSelect(
                 calls,
                 aggregates(calls),
                 Each.map(columnPlaces.keySet(), ref -> column((Expr.VarRef) ref, schema)),
-                new FieldExpansion(select, schema).dimensions(),
+                dimensions,
                 shownTags(fields, namesAround, schema),
                 schema.tagsHaveRows() ? "" : null);
     }
@@ -210,6 +217,11 @@ public record BoundSelect(
         }
         Set<String> all = new LinkedHashSet<>(dimensions);
         all.addAll(tags);
+        return groupedBy(List.copyOf(all));
+    }
+
+    /** The same, its groups told apart by other tags. */
+    public BoundSelect groupedBy(List<String> tags) {
         return new BoundSelect(
                 select,
                 columnNames,
@@ -220,7 +232,7 @@ public record BoundSelect(
                 calls,
                 aggregates,
                 columns,
-                List.copyOf(all),
+                tags,
                 shownTags,
                 missingTag);
     }

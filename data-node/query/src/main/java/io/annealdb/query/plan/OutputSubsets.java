@@ -5,13 +5,14 @@ import io.annealdb.query.ast.DataType;
 import io.annealdb.query.ast.Expr;
 import io.annealdb.query.ast.SelectStatement;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -28,7 +29,7 @@ public final class OutputSubsets {
     private final Map<String, List<Integer>> byField = new HashMap<>();
 
     /** In every subset. */
-    private final BitSet required = new BitSet();
+    private final SortedSet<Integer> required = new TreeSet<>();
 
     /**
      * @param schema with which the statement was bound
@@ -42,10 +43,10 @@ public final class OutputSubsets {
             if (field.isPresent()) {
                 byField.computeIfAbsent(field.get(), first -> new ArrayList<>()).add(i);
             } else {
-                required.set(i);
+                required.add(i);
             }
         }
-        required.or(ofFields(decidingFields().map(ColumnRef::name).toList()));
+        required.addAll(ofFields(decidingFields().map(ColumnRef::name).toList()));
     }
 
     /** The field of an output that shows one, or calls on one with literals. */
@@ -83,18 +84,19 @@ public final class OutputSubsets {
                 .stream();
     }
 
-    /** The outputs that need one of some fields. */
-    public BitSet ofFields(Collection<String> fields) {
-        BitSet some = new BitSet();
-        fields.forEach(field -> byField.getOrDefault(field, List.of()).forEach(some::set));
+    /** The outputs that need one of some fields, ascending. */
+    public List<Integer> ofFields(Collection<String> fields) {
+        List<Integer> some = new ArrayList<>();
+        fields.forEach(field -> some.addAll(byField.getOrDefault(field, List.of())));
+        some.sort(null);
         return some;
     }
 
     /** Some outputs and those that are always needed, ascending. */
-    public List<Integer> completed(BitSet some) {
-        BitSet all = (BitSet) some.clone();
-        all.or(required);
-        return all.stream().boxed().toList();
+    public List<Integer> completed(Collection<Integer> some) {
+        SortedSet<Integer> all = new TreeSet<>(required);
+        all.addAll(some);
+        return List.copyOf(all);
     }
 
     /**
@@ -106,6 +108,7 @@ public final class OutputSubsets {
                 schema,
                 Each.map(indexes, outputs::get),
                 Each.map(indexes, whole.columnNames()::get),
-                whole.pointTags());
+                whole.pointTags(),
+                whole.dimensions());
     }
 }

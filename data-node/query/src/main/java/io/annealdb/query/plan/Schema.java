@@ -16,10 +16,10 @@ public final class Schema {
     private final Map<String, FieldType> fields;
     private final Map<String, FieldType> types;
     private final Set<String> shownAsStored;
-    private final Supplier<SortedSet<String>> tagLookup;
+    private final Supplier<SourceTags> tagLookup;
     private final boolean tagsHaveRows;
     private final SubqueryColumns subqueryColumns;
-    private SortedSet<String> tags;
+    private SourceTags tags;
 
     /**
      * @param fields with the type of each that reads take
@@ -27,7 +27,7 @@ public final class Schema {
      */
     public Schema(
             Map<String, FieldType> fields,
-            Supplier<SortedSet<String>> tagLookup,
+            Supplier<SourceTags> tagLookup,
             boolean tagsHaveRows,
             SubqueryColumns subqueryColumns) {
         this(fields, fields, Set.of(), tagLookup, tagsHaveRows, subqueryColumns);
@@ -37,7 +37,7 @@ public final class Schema {
             Map<String, FieldType> fields,
             Map<String, FieldType> types,
             Set<String> shownAsStored,
-            Supplier<SortedSet<String>> tagLookup,
+            Supplier<SourceTags> tagLookup,
             boolean tagsHaveRows,
             SubqueryColumns subqueryColumns) {
         this.fields = Map.copyOf(fields);
@@ -57,7 +57,7 @@ public final class Schema {
     public Schema readAs(Map<String, FieldType> own, Set<String> asStored) {
         Map<String, FieldType> all = new HashMap<>(fields);
         all.putAll(own);
-        return new Schema(fields, all, asStored, this::tags, tagsHaveRows, subqueryColumns);
+        return new Schema(fields, all, asStored, this::sourceTags, tagsHaveRows, subqueryColumns);
     }
 
     public boolean tagsHaveRows() {
@@ -90,6 +90,15 @@ public final class Schema {
     }
 
     public SortedSet<String> tags() {
+        return sourceTags().all();
+    }
+
+    /** Those that series of one of the sources may have. */
+    public Set<String> tagsOf(String measurement) {
+        return sourceTags().of(measurement);
+    }
+
+    private SourceTags sourceTags() {
         if (tags == null) {
             tags = tagLookup.get();
         }

@@ -1,5 +1,6 @@
 package io.annealdb.query.rows;
 
+import com.google.common.collect.Sets;
 import io.annealdb.points.Each;
 import io.annealdb.points.FieldType;
 import io.annealdb.points.SeriesPredicate;
@@ -11,6 +12,7 @@ import io.annealdb.query.exec.NamedMeasurements;
 import io.annealdb.query.exec.OpenShards;
 import io.annealdb.query.exec.Prefetch;
 import io.annealdb.query.exec.ShardSource;
+import io.annealdb.query.plan.SourceTags;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -157,9 +159,14 @@ public record FoundMeasurement(
         return column.canBe(type) || mixedFields.contains(column.name());
     }
 
-    /** The tags of all their series; of subqueries those that these group by themselves. */
-    public static SortedSet<String> tags(List<FoundMeasurement> all, OpenShards open) {
+    /**
+     * The tags of all their series; of subqueries those that these group by themselves.
+     *
+     * @param ofEach whether those of each stored measurement are kept too
+     */
+    public static SourceTags tags(List<FoundMeasurement> all, OpenShards open, boolean ofEach) {
         SortedSet<String> tags = new TreeSet<>();
+        Map<String, Set<String>> byMeasurement = ofEach ? new HashMap<>() : null;
         Map<List<SeriesSource>, List<FoundMeasurement>> stored = new LinkedHashMap<>();
         for (FoundMeasurement each : all) {
             if (each.subquery()) {
@@ -175,9 +182,20 @@ public record FoundMeasurement(
                 open.askMerged(
                         shards,
                         new NameQuestion.TagKeys(series),
-                        keys -> keys.values().forEach(tags::addAll));
+                        keys -> {
+                            keys.values().forEach(tags::addAll);
+                            if (ofEach) {
+                                keys.forEach((name, own) ->
+                                        byMeasurement.merge(name, own, FoundMeasurement::union));
+                            }
+                        });
             }
         });
-        return tags;
+        return new SourceTags(tags, byMeasurement);
+    }
+
+    /** Changes neither. */
+    private static Set<String> union(Set<String> some, Set<String> more) {
+        return some.containsAll(more) ? some : Sets.union(some, more).immutableCopy();
     }
 }

@@ -6,7 +6,6 @@ import io.annealdb.query.exec.GroupKey;
 import io.annealdb.query.exec.GroupTotals;
 import io.annealdb.query.plan.BoundSelect;
 import io.annealdb.query.plan.OutputSubsets;
-import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +27,7 @@ final class GroupOutputs {
     record Subset(BoundSelect bound, Optional<NumericSelect> numeric, List<String> header) {}
 
     private final Supplier<OutputSubsets> subsets;
-    private final Map<BitSet, Subset> kept = new HashMap<>();
+    private final Map<List<Integer>, Subset> kept = new HashMap<>();
     private final int keptMax;
     private int keptOutputs;
 
@@ -55,7 +54,7 @@ final class GroupOutputs {
         if (fields.isEmpty()) {
             return null;
         }
-        BitSet outputs = subsets.get().ofFields(fields.get());
+        List<Integer> outputs = subsets.get().ofFields(fields.get());
         Subset subset = kept.get(outputs);
         if (subset == null) {
             BoundSelect bound = subsets.get().bind(subsets.get().completed(outputs));
@@ -65,7 +64,7 @@ final class GroupOutputs {
         return subset;
     }
 
-    private void keep(BitSet outputs, Subset subset) {
+    private void keep(List<Integer> outputs, Subset subset) {
         if (keptOutputs > keptMax) {
             kept.clear();
             keptOutputs = 0;

@@ -164,7 +164,9 @@ record SelectPlan(
             // Series that are still to be counted are counted over all measurements together.
             boolean together =
                     target == Target.ONE_THAT_IS_READ || checked.limits().maxSelectSeries() > 0;
-            List<FieldParts.Part> narrow = together ? List.of() : FieldParts.of(part, copies);
+            boolean hasGroups = !copies || !SeriesCopy.fits(own, part.reads(), checked);
+            List<NarrowParts.Part> narrow =
+                    together ? List.of() : NarrowParts.of(part, copies, hasGroups);
             GroupOutputs outputs = GroupOutputs.of(part);
             if (parts.size() == 1 && narrow.isEmpty()) {
                 return run(own, part.reads(), outputs, within, checked, release);
@@ -173,7 +175,7 @@ record SelectPlan(
                 runs.add(part.reads(), run(own, part.reads(), outputs, within, checked, () -> {}));
             }
             List<String> header = own.header();
-            for (FieldParts.Part some : narrow) {
+            for (NarrowParts.Part some : narrow) {
                 BoundSelect fewer = some.bound().groupedAlsoBy(around);
                 SelectResult run = run(fewer, some.reads(), outputs, within, checked, () -> {});
                 // A null is no field of a point: rows that are written do without.

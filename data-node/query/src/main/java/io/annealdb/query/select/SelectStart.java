@@ -23,6 +23,7 @@ import io.annealdb.query.exec.ShardSource;
 import io.annealdb.query.plan.CompiledSelect;
 import io.annealdb.query.plan.Schema;
 import io.annealdb.query.plan.SelectCompiler;
+import io.annealdb.query.plan.SourceTags;
 import io.annealdb.query.regex.GoRegex;
 import io.annealdb.query.rows.FoundMeasurement;
 import java.util.ArrayList;
@@ -251,13 +252,17 @@ public final class SelectStart {
             }
         }
         Map<String, FieldType> fields = TypeParts.types(found);
+        boolean copies = select.into() && statement.into().name().isEmpty();
         Schema schema =
                 new Schema(
                         fields,
-                        () -> tags == null ? FoundMeasurement.tags(found, shards) : tags,
+                        () ->
+                                tags == null
+                                        ? FoundMeasurement.tags(found, shards, copies)
+                                        : new SourceTags(tags),
                         !subqueries.isEmpty(),
                         SubquerySource.columns(subqueries, found));
-        boolean copies = select.into() && statement.into().name().isEmpty();
+
         return new SelectPlan(
                 new TypedParts(select, schema, select != outermost, copies, budget)
                         .of(found, context, notes::add),

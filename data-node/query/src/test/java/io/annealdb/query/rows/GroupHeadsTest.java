@@ -12,6 +12,7 @@ import io.annealdb.query.exec.GroupKey;
 import io.annealdb.query.plan.BoundSelect;
 import io.annealdb.query.plan.CompiledSelect;
 import io.annealdb.query.plan.Schema;
+import io.annealdb.query.plan.SourceTags;
 import io.annealdb.query.plan.SubqueryColumns;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -64,7 +65,10 @@ class GroupHeadsTest {
         CompiledSelect select = TimesSource.compiled(statement);
         Schema schema =
                 new Schema(
-                        TimesSource.FIELDS, () -> new TreeSet<>(TAGS), false, SubqueryColumns.NONE);
+                        TimesSource.FIELDS,
+                        () -> new SourceTags(new TreeSet<>(TAGS)),
+                        false,
+                        SubqueryColumns.NONE);
         QueryMemory.Room room = new QueryMemory(Long.MAX_VALUE, bytesMax, spill).enter();
         rooms.add(room);
         return new GroupHeads(

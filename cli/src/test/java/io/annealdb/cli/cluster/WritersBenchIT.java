@@ -14,6 +14,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -55,7 +56,10 @@ class WritersBenchIT {
                     new Load(
                             "20 shared series, random times",
                             (writer, n) -> line(n % 20, random.nextInt(500_000_000))),
-                    new Load("the same points", (writer, n) -> line(n % 100, n / 100)));
+                    new Load("the same points", (writer, n) -> line(n % 100, n / 100)),
+                    new Load(
+                            "100 series of its own each, any four of 80 fields",
+                            (writer, n) -> line(writer * 100 + n % 100, someFields(), n / 100)));
 
     @Test
     void twentyFourWritersAtQuorum(@TempDir Path dir)
@@ -103,13 +107,23 @@ class WritersBenchIT {
         return bodies;
     }
 
+    private String someFields() {
+        return random.ints(0, 80)
+                .distinct()
+                .limit(4)
+                .mapToObj(field -> field("f" + field))
+                .collect(Collectors.joining(","));
+    }
+
+    private String field(String name) {
+        return name + "=" + random.nextInt(1_000) + "i";
+    }
+
     private String line(int series, long millis) {
-        return "m,s=s"
-                + series
-                + " v="
-                + random.nextInt(1_000)
-                + "i "
-                + TimeUnit.MILLISECONDS.toNanos(millis)
-                + "\n";
+        return line(series, field("v"), millis);
+    }
+
+    private static String line(int series, String fields, long millis) {
+        return "m,s=s" + series + " " + fields + " " + TimeUnit.MILLISECONDS.toNanos(millis) + "\n";
     }
 }

@@ -102,6 +102,24 @@ class ManyGroupsBenchIT {
     }
 
     @Test
+    void fiveThousandMetricsWithThreeLabelsOfTheirOwn() throws IOException {
+        try (DevCluster cluster = DevCluster.forBench(dir, NODES, 1, "--replication", "1")) {
+            cluster.query(1, "", "CREATE DATABASE d");
+            cluster.query(1, "", "CREATE DATABASE out");
+            write(
+                    cluster,
+                    10_000,
+                    series ->
+                            "m%1$d,a%1$d=x,b%1$d=x,c%1$d=x,host=h%2$d value=1 0"
+                                    .formatted(series / 2, series % 2));
+            measure(
+                    cluster,
+                    _ ->
+                            "SELECT mean(*) INTO out..:MEASUREMENT FROM /.*/ WHERE time >= 0m AND time < 1m GROUP BY time(1m), *");
+        }
+    }
+
+    @Test
     void fiftyMinutesOfTwentyPlugins() throws IOException {
         try (DevCluster cluster = DevCluster.forBench(dir, NODES, 1, "--replication", "1")) {
             cluster.query(1, "", "CREATE DATABASE d");

@@ -351,12 +351,13 @@ public final class CacheRuns {
         if (end == places.length) {
             return allUnder(shape);
         }
-        if (areScattered()) {
-            return allUnder(SparseRow.LAYOUT);
-        }
+
         long[] sorted = new long[rows()]; // the shape above, the row below
         Arrays.setAll(
                 sorted, row -> (long) cache.shapeNumber(places[first + row]) << Integer.SIZE | row);
+        if (areScattered(sorted)) {
+            return allUnder(SparseRow.LAYOUT);
+        }
         Arrays.sort(sorted);
         Map<Integer, long[]> split = new LinkedHashMap<>();
         for (int from = 0, to = 0; from < sorted.length; from = to) {
@@ -376,13 +377,17 @@ public final class CacheRuns {
                 number, first == 0 ? places : Arrays.copyOfRange(places, first, places.length));
     }
 
-    /** Whether runs of one shape each would be many and short. */
-    private boolean areScattered() {
-        int shapesMax = Math.max(SHAPES_MAX, rows() / RUN_ROWS_MIN);
+    /**
+     * Whether runs of one shape each would be many and short.
+     *
+     * @param rows each with the number of its shape in the upper half
+     */
+    private static boolean areScattered(long[] rows) {
+        int shapesMax = Math.max(SHAPES_MAX, rows.length / RUN_ROWS_MIN);
         BitSet seen = new BitSet();
         int shapes = 0;
-        for (int i = first; i < places.length && shapes <= shapesMax; i++) {
-            int number = cache.shapeNumber(places[i]);
+        for (int i = 0; i < rows.length && shapes <= shapesMax; i++) {
+            int number = (int) (rows[i] >>> Integer.SIZE);
             if (number == SparseRow.LAYOUT) {
                 shapes++;
             } else if (!seen.get(number)) {

@@ -8,7 +8,7 @@ import java.util.Map;
 final class FieldSets {
     /**
      * Of the sets that a body makes at their first line. Any other has to come twice, since a set
-     * costs ten times as much as a line without one.
+     * costs several times as much as a line without one.
      */
     private static final int EAGER_FIELDS_MAX = 1_024;
 

@@ -20,7 +20,6 @@ import java.util.stream.IntStream;
 public final class BatchMeasurements {
     private final int[] numberOfSeries;
     private final List<String> names = new ArrayList<>();
-
     private final int[] firstRows;
 
     public BatchMeasurements(Rows rows) {

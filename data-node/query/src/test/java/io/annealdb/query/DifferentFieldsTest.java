@@ -208,30 +208,24 @@ class DifferentFieldsTest {
         QueryContext context =
                 Contexts.alone("db", null, Answer.NOW, QueryLimits.NONE, () -> false);
         try (QueryResult result = Answer.begin(cluster, statement, context)) {
-            result.forEachRemaining(series ->
-                    series.rows()
-                            .forEachRemaining(row -> {
-                                for (int column = 1; column < row.length; column++) {
-                                    if (row[column] != null
-                                            && series.columns()
-                                                    .get(column)
-                                                    .matches("(.*_)?v|own3")) {
-                                        points.add(
-                                                "%s %s %s=%s %s"
-                                                        .formatted(
-                                                                series.name(),
-                                                                Maps.filterValues(
-                                                                        new TreeMap<>(
-                                                                                series.tags()),
-                                                                        value -> !value.isEmpty()),
-                                                                series.columns().get(column),
-                                                                row[column],
-                                                                row[0]));
-                                    }
-                                }
-                            }));
+            result.forEachRemaining(series -> addPoints(series, points));
         }
         return points;
+    }
+
+    private static void addPoints(ResultSeries series, List<String> points) {
+        var tags = Maps.filterValues(new TreeMap<>(series.tags()), value -> !value.isEmpty());
+        while (series.rows().hasNext()) {
+            Object[] row = series.rows().next();
+            for (int column = 1; column < row.length; column++) {
+                String name = series.columns().get(column);
+                if (row[column] != null && name.matches("(.*_)?v|own3")) {
+                    points.add(
+                            "%s %s %s=%s %s"
+                                    .formatted(series.name(), tags, name, row[column], row[0]));
+                }
+            }
+        }
     }
 
     @ParameterizedTest

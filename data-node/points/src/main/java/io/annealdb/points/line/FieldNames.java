@@ -21,7 +21,6 @@ final class FieldNames {
     private final FieldName[] names;
     private final int[] slots; // by hash: index + 1; 0 is free, as half of them are
     private final Shape shape;
-
     private final int longestName;
     private final long heapBytes;
     private final boolean repeatsName;
@@ -31,17 +30,14 @@ final class FieldNames {
         this.repeatsName = repeatsName;
         this.names = new FieldName[line.size()];
         this.slots = new int[4 * Integer.highestOneBit(names.length)];
-
         int longest = 0;
         long bytes = OVERHEAD_BYTES;
         for (int field = 0; field < names.length; field++) {
             names[field] = new FieldName(line.rawName(field), line.type(field), columns[field]);
             longest = Math.max(longest, names[field].length());
             bytes += OVERHEAD_BYTES + 3L * names[field].length();
-
             slots[slotOf(line, field)] = field + 1;
         }
-
         this.longestName = longest;
         this.heapBytes = bytes;
     }

@@ -262,7 +262,6 @@ public final class SelectStart {
                                         : new SourceTags(tags),
                         !subqueries.isEmpty(),
                         SubquerySource.columns(subqueries, found));
-
         return new SelectPlan(
                 new TypedParts(select, schema, select != outermost, copies, budget)
                         .of(found, context, notes::add),

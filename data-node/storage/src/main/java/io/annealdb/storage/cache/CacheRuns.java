@@ -320,8 +320,7 @@ public final class CacheRuns {
 
     /** Together they have the fields that occur. */
     public Collection<Shape> shapes() {
-        long[] sparse = byShape().get(SparseRow.LAYOUT);
-        if (sparse == null) {
+        if (!byShape().containsKey(SparseRow.LAYOUT)) {
             return Each.map(byShape().keySet(), cache::shape);
         }
         BitSet numbers = new BitSet();
@@ -351,7 +350,6 @@ public final class CacheRuns {
         if (end == places.length) {
             return allUnder(shape);
         }
-
         long[] sorted = new long[rows()]; // the shape above, the row below
         Arrays.setAll(
                 sorted, row -> (long) cache.shapeNumber(places[first + row]) << Integer.SIZE | row);

@@ -18,7 +18,6 @@ final class RowLayout {
     private final int number;
     private final int shapeNumber;
     private final Shape shape;
-
     private final int longs;
 
     /** Of each column's lowest bit, from the start of the row. */
@@ -37,7 +36,6 @@ final class RowLayout {
         this.unused = unused;
         offsets = new int[unused.length];
         toTop = new byte[unused.length];
-
         int offset = RowCache.HEAD_BITS;
         for (int column = 0; column < unused.length; column++) {
             if (offset % Long.SIZE > unused[column]) {
@@ -47,7 +45,6 @@ final class RowLayout {
             offset += Long.SIZE - unused[column];
             toTop[column] = shape.type(column) == FieldType.FLOAT ? 0 : unused[column];
         }
-
         longs = (offset + Long.SIZE - 1) / Long.SIZE;
     }
 

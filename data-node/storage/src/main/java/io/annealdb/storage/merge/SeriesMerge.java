@@ -436,7 +436,7 @@ public final class SeriesMerge {
     }
 
     private boolean compete(Run run, long time, boolean byStamps) {
-        int stamp = 0;
+        rowStamp = 0;
         if (byStamps) {
             run.openStamps();
             int number = run.stamps[run.at];
@@ -445,9 +445,8 @@ public final class SeriesMerge {
             if (hidden(time, hlc, rest)) {
                 return false;
             }
-            stamp = out.stamps.add(hlc, rest);
+            rowStamp = out.stamps.add(hlc, rest);
         }
-        rowStamp = stamp;
         if (run instanceof SparseRun sparse) {
             sparse.read(run.nextRow(), challenger);
             return true;

@@ -7,7 +7,7 @@ import io.annealdb.storage.merge.Run;
 
 /** Rows of one series and shape out of a cache, copied into columns when a merge comes to them. */
 final class CacheRun extends Run {
-    private final RowCache cache;
+    private final RowChunks chunks;
     private final Shape shape;
     private final long[] places;
     private final long[] knownTimes;
@@ -16,14 +16,14 @@ final class CacheRun extends Run {
      * @param knownTimes ends with those of the rows, which have one layout then; else null
      */
     CacheRun(
-            RowCache cache,
+            RowChunks chunks,
             Shape shape,
             Feed feed,
             long[] places,
             long[] knownTimes,
             boolean unique) {
-        super(feed, cache.time(places[0]), cache.time(places[places.length - 1]));
-        this.cache = cache;
+        super(feed, chunks.time(places[0]), chunks.time(places[places.length - 1]));
+        this.chunks = chunks;
         this.shape = shape;
         this.places = places;
         this.knownTimes = knownTimes;
@@ -40,7 +40,7 @@ final class CacheRun extends Run {
         size = places.length;
         keys = new long[size];
         if (knownTimes == null) {
-            cache.times(places, keys);
+            chunks.times(places, keys);
         } else {
             System.arraycopy(knownTimes, knownTimes.length - size, keys, 0, size);
         }
@@ -51,18 +51,18 @@ final class CacheRun extends Run {
         int column = feed.column(place);
         bits[place] = new long[places.length];
         if (knownTimes == null) {
-            cache.values(places, column, bits[place]);
+            chunks.values(places, column, bits[place]);
         } else {
-            cache.valuesOfOneLayout(places, column, bits[place]);
+            chunks.valuesOfOneLayout(places, column, bits[place]);
         }
         if (shape.type(column) == FieldType.STRING) {
-            texts[place] = cache.texts();
+            texts[place] = chunks.texts();
         }
     }
 
     @Override
     protected void loadStamps(int from, int to) {
-        stamps = cache.stampNumbers(places);
-        stampTable = cache.stamps();
+        stamps = chunks.stampNumbers(places);
+        stampTable = chunks.stamps();
     }
 }

@@ -5,11 +5,9 @@ import io.annealdb.points.Delete;
 import io.annealdb.points.Each;
 import io.annealdb.points.Shape;
 import io.annealdb.points.Shape.Column;
-import io.annealdb.points.Stamp;
 import io.annealdb.storage.merge.Feed;
 import io.annealdb.storage.merge.LaneColumns;
 import io.annealdb.storage.merge.Run;
-import io.annealdb.storage.merge.StampTable;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collection;
@@ -17,7 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The rows that a cache holds of one series below a mark and behind another, in order of time. */
+/** The rows that a cache holds of one series below a mark and after another, in order of time. */
 public final class CacheRuns {
     /**
      * Rows of more shapes are read one by one, unless each has {@link #RUN_ROWS_MIN} on average.
@@ -26,7 +24,7 @@ public final class CacheRuns {
 
     private static final int RUN_ROWS_MIN = 16;
 
-    private final RowCache cache;
+    private final RowChunks chunks;
     private final long[] places;
     private final int first;
     private final boolean unique;
@@ -36,8 +34,8 @@ public final class CacheRuns {
     /** Beside the places, where all rows have one layout; else null. */
     private long[] knownTimes;
 
-    private CacheRuns(RowCache cache, long[] places, int first, boolean unique, long lastPlace) {
-        this.cache = cache;
+    private CacheRuns(RowChunks chunks, long[] places, int first, boolean unique, long lastPlace) {
+        this.chunks = chunks;
         this.places = places;
         this.first = first;
         this.unique = unique;
@@ -50,10 +48,10 @@ public final class CacheRuns {
         return gather(cache, series, mark, CachedSeries.NO_ROW, from, to);
     }
 
-    /** As above, but only rows that came after the one at {@code behind}. */
+    /** As above, but only rows that came after the one at {@code after}. */
     public static CacheRuns gather(
-            RowCache cache, CachedSeries series, long mark, long behind, long from, long to) {
-        return new RowWalk(cache, series, mark, behind, from, to).finish();
+            RowCache cache, CachedSeries series, long mark, long after, long from, long to) {
+        return new RowWalk(cache, series, mark, after, from, to).finish();
     }
 
     /**
@@ -66,9 +64,10 @@ public final class CacheRuns {
 
     /** Whether there is any row with a place below {@code mark}. */
     public static boolean any(RowCache cache, CachedSeries series, long mark) {
+        RowChunks chunks = cache.chunks();
         long place = series.tail();
         while (place >= mark) {
-            place = cache.before(place);
+            place = chunks.before(place);
         }
         return place != CachedSeries.NO_ROW;
     }
@@ -80,38 +79,28 @@ public final class CacheRuns {
      */
     public static boolean anyVisible(
             RowCache cache, CachedSeries series, long mark, List<Delete> deletes) {
+        RowChunks chunks = cache.chunks();
         for (long place = series.tail();
                 place != CachedSeries.NO_ROW;
-                place = cache.before(place)) {
-            if (place < mark && !isHidden(cache, place, deletes)) {
+                place = chunks.before(place)) {
+            if (place < mark && !isHidden(chunks, place, deletes)) {
                 return true;
             }
         }
         return false;
     }
 
-    private static boolean isHidden(RowCache cache, long place, List<Delete> deletes) {
-        long time = cache.time(place);
+    private static boolean isHidden(RowChunks chunks, long place, List<Delete> deletes) {
+        long time = chunks.time(place);
         for (int i = 0; i < deletes.size(); i++) {
             Delete delete = deletes.get(i);
             if (delete.minTime() <= time
                     && time <= delete.maxTime()
-                    && isBelow(cache, place, delete.stamp())) {
+                    && chunks.compareStamp(place, delete.stamp()) < 0) {
                 return true;
             }
         }
         return false;
-    }
-
-    private static boolean isBelow(RowCache cache, long place, Stamp stamp) {
-        StampTable stamps = cache.stamps();
-        int number = cache.stampNumber(place);
-        return StampTable.compare(
-                        stamps.hlc(number),
-                        stamps.rest(number),
-                        stamp.hlc(),
-                        StampTable.rest(stamp))
-                < 0;
     }
 
     /** As many as {@link #gather} gives; perhaps with those that came after the mark. */
@@ -128,10 +117,11 @@ public final class CacheRuns {
      */
     public static CacheRuns above(
             RowCache cache, CachedSeries series, long mark, long from, long hlc) {
+        RowChunks chunks = cache.chunks();
         long[] places = new long[16];
         int first = places.length;
-        for (long place = series.tail(); place >= from; place = cache.before(place)) {
-            long stamped = cache.stamps().hlc(cache.stampNumber(place));
+        for (long place = series.tail(); place >= from; place = chunks.before(place)) {
+            long stamped = chunks.stamps().hlc(chunks.stampNumber(place));
             if (place < mark && Long.compareUnsigned(stamped, hlc) > 0) {
                 if (first == 0) {
                     first = places.length;
@@ -140,7 +130,7 @@ public final class CacheRuns {
                 places[--first] = place;
             }
         }
-        return ordered(cache, places, first, CachedSeries.NO_ROW);
+        return ordered(chunks, places, first, CachedSeries.NO_ROW);
     }
 
     /** Those of them with a time in {@code [from, to]}. */
@@ -155,7 +145,7 @@ public final class CacheRuns {
         }
         long[] picked = Arrays.copyOfRange(places, first + begin, first + end);
         return new CacheRuns(
-                cache, picked, 0, unique || isUnique(cache, picked, 0), CachedSeries.NO_ROW);
+                chunks, picked, 0, unique || isUnique(chunks, picked, 0), CachedSeries.NO_ROW);
     }
 
     /** Those of them that are stamped at or below a clock value. */
@@ -163,20 +153,20 @@ public final class CacheRuns {
         long[] picked = new long[rows()];
         int count = 0;
         for (int i = first; i < places.length; i++) {
-            long stamped = cache.stamps().hlc(cache.stampNumber(places[i]));
+            long stamped = chunks.stamps().hlc(chunks.stampNumber(places[i]));
             if (Long.compareUnsigned(stamped, hlc) <= 0) {
                 picked[count++] = places[i];
             }
         }
-        return ordered(cache, Arrays.copyOf(picked, count), 0, CachedSeries.NO_ROW);
+        return ordered(chunks, Arrays.copyOf(picked, count), 0, CachedSeries.NO_ROW);
     }
 
-    private static CacheRuns ordered(RowCache cache, long[] places, int first, long lastPlace) {
+    private static CacheRuns ordered(RowChunks chunks, long[] places, int first, long lastPlace) {
         long[] times = new long[places.length];
         for (int i = first; i < places.length; i++) {
-            times[i] = cache.time(places[i]);
+            times[i] = chunks.time(places[i]);
         }
-        return ordered(cache, places, times, first, false, lastPlace);
+        return ordered(chunks, places, times, first, false, lastPlace);
     }
 
     /**
@@ -184,7 +174,7 @@ public final class CacheRuns {
      * @param sorted whether the times ascend strictly
      */
     static CacheRuns ordered(
-            RowCache cache,
+            RowChunks chunks,
             long[] places,
             long[] times,
             int first,
@@ -192,12 +182,12 @@ public final class CacheRuns {
             long lastPlace) {
         boolean unique = true;
         if (!sorted) {
-            PlaceSort.byTimeAndStamp(cache, places, times, first);
+            PlaceSort.byTimeAndStamp(chunks, places, times, first);
             for (int i = first + 1; unique && i < times.length; i++) {
                 unique = times[i - 1] < times[i];
             }
         }
-        return new CacheRuns(cache, places, first, unique, lastPlace);
+        return new CacheRuns(chunks, places, first, unique, lastPlace);
     }
 
     /** With so much more room at its beginning. */
@@ -230,9 +220,9 @@ public final class CacheRuns {
         return false;
     }
 
-    private static boolean isUnique(RowCache cache, long[] places, int first) {
+    private static boolean isUnique(RowChunks chunks, long[] places, int first) {
         for (int i = first + 1; i < places.length; i++) {
-            if (cache.time(places[i - 1]) == cache.time(places[i])) {
+            if (chunks.time(places[i - 1]) == chunks.time(places[i])) {
                 return false;
             }
         }
@@ -248,11 +238,11 @@ public final class CacheRuns {
     }
 
     public long minTime() {
-        return cache.time(places[first]);
+        return chunks.time(places[first]);
     }
 
     public long maxTime() {
-        return cache.time(places[places.length - 1]);
+        return chunks.time(places[places.length - 1]);
     }
 
     /** Whether each row has a time of its own. */
@@ -261,7 +251,7 @@ public final class CacheRuns {
     }
 
     public long time(int row) {
-        return cache.time(places[first + row]);
+        return chunks.time(places[first + row]);
     }
 
     public long[] times() {
@@ -271,7 +261,7 @@ public final class CacheRuns {
     }
 
     public Shape shape(int row) {
-        return cache.shapeAt(places[first + row]);
+        return chunks.shapeAt(places[first + row]);
     }
 
     /**
@@ -280,14 +270,14 @@ public final class CacheRuns {
      * @param columns of its shape; negative where none is wanted
      */
     public void values(int row, int[] columns, long[] into) {
-        cache.values(places[first + row], columns, into);
+        chunks.values(places[first + row], columns, into);
     }
 
     /** Whether any row has a stamp below that of one of the deletes. */
     public boolean anyBelow(List<Delete> deletes) {
         for (Delete delete : deletes) {
             for (int i = first; i < places.length; i++) {
-                if (isBelow(cache, places[i], delete.stamp())) {
+                if (chunks.compareStamp(places[i], delete.stamp()) < 0) {
                     return true;
                 }
             }
@@ -315,19 +305,19 @@ public final class CacheRuns {
         }
         long[] all = Arrays.copyOf(older, older.length + rows());
         System.arraycopy(places, first, all, older.length, rows());
-        return ordered(cache, all, 0, Math.max(lastPlace, Longs.max(older)));
+        return ordered(chunks, all, 0, Math.max(lastPlace, Longs.max(older)));
     }
 
     /** Together they have the fields that occur. */
     public Collection<Shape> shapes() {
         if (!byShape().containsKey(SparseRow.LAYOUT)) {
-            return Each.map(byShape().keySet(), cache::shape);
+            return Each.map(byShape().keySet(), chunks::shape);
         }
         BitSet numbers = new BitSet();
         for (int i = first; i < places.length; i++) {
-            cache.markShapes(places[i], numbers);
+            chunks.markShapes(places[i], numbers);
         }
-        return numbers.stream().mapToObj(cache::shape).toList();
+        return numbers.stream().mapToObj(chunks::shape).toList();
     }
 
     /**
@@ -342,9 +332,9 @@ public final class CacheRuns {
     }
 
     private Map<Integer, long[]> split() {
-        int shape = cache.shapeNumber(places[first]);
+        int shape = chunks.shapeNumber(places[first]);
         int end = knownTimes == null ? first + 1 : places.length;
-        while (end < places.length && cache.shapeNumber(places[end]) == shape) {
+        while (end < places.length && chunks.shapeNumber(places[end]) == shape) {
             end++;
         }
         if (end == places.length) {
@@ -352,7 +342,8 @@ public final class CacheRuns {
         }
         long[] sorted = new long[rows()]; // the shape above, the row below
         Arrays.setAll(
-                sorted, row -> (long) cache.shapeNumber(places[first + row]) << Integer.SIZE | row);
+                sorted,
+                row -> (long) chunks.shapeNumber(places[first + row]) << Integer.SIZE | row);
         if (areScattered(sorted)) {
             return allUnder(SparseRow.LAYOUT);
         }
@@ -400,15 +391,15 @@ public final class CacheRuns {
     public void addRuns(Column[] lanes, LaneColumns known, List<Run> to) {
         for (Map.Entry<Integer, long[]> rows : byShape().entrySet()) {
             if (rows.getKey() == SparseRow.LAYOUT) {
-                SparseCacheRun.addRuns(cache, rows.getValue(), lanes, known, to);
+                SparseCacheRun.addRuns(chunks, rows.getValue(), lanes, known, to);
                 continue;
             }
-            Shape shape = cache.shape(rows.getKey());
+            Shape shape = chunks.shape(rows.getKey());
             Feed feed = known.of(lanes, shape);
             if (!feed.isEmpty()) {
                 // Rows of one time in different runs still compete: each run is its own source.
-                boolean ownTimes = unique || isUnique(cache, rows.getValue(), 0);
-                to.add(new CacheRun(cache, shape, feed, rows.getValue(), knownTimes, ownTimes));
+                boolean ownTimes = unique || isUnique(chunks, rows.getValue(), 0);
+                to.add(new CacheRun(chunks, shape, feed, rows.getValue(), knownTimes, ownTimes));
             }
         }
     }

@@ -10,19 +10,19 @@ final class PlaceSort {
     /** How often a row may be moved, on average, before stretches are given up. */
     private static final int MOVES_MAX = 6;
 
-    private final RowCache cache;
+    private final RowChunks chunks;
     private long[] places;
     private long[] times;
 
-    private PlaceSort(RowCache cache, long[] places, long[] times) {
-        this.cache = cache;
+    private PlaceSort(RowChunks chunks, long[] places, long[] times) {
+        this.chunks = chunks;
         this.places = places;
         this.times = times;
     }
 
     /** Sorts both from {@code first} on; the times are those of the places. */
-    static void byTimeAndStamp(RowCache cache, long[] places, long[] times, int first) {
-        PlaceSort sort = new PlaceSort(cache, places, times);
+    static void byTimeAndStamp(RowChunks chunks, long[] places, long[] times, int first) {
+        PlaceSort sort = new PlaceSort(chunks, places, times);
         if (!sort.mergeStretches(first)) {
             sort.mergeBottomUp(first);
             System.arraycopy(sort.places, first, places, first, places.length - first);
@@ -74,7 +74,7 @@ final class PlaceSort {
     /** Merges {@code [from, middle)} with {@code [middle, end)}, both sorted. */
     private void mergeIn(int from, int middle, int end) {
         int count = middle - from;
-        PlaceSort left = new PlaceSort(cache, new long[count], new long[count]);
+        PlaceSort left = new PlaceSort(chunks, new long[count], new long[count]);
         System.arraycopy(places, from, left.places, 0, count);
         System.arraycopy(times, from, left.times, 0, count);
         int at = from;
@@ -93,7 +93,7 @@ final class PlaceSort {
 
     private void mergeBottomUp(int first) {
         int count = times.length;
-        PlaceSort to = new PlaceSort(cache, new long[count], new long[count]);
+        PlaceSort to = new PlaceSort(chunks, new long[count], new long[count]);
         for (int width = 1; width < count - first; width *= 2) {
             for (int low = first; low < count; low += 2 * width) {
                 int middle = Math.min(count, low + width);
@@ -129,6 +129,7 @@ final class PlaceSort {
     }
 
     private int byStamp(long a, long b) {
-        return cache.stamps().compare(cache.stampNumber(a), cache.stamps(), cache.stampNumber(b));
+        return chunks.stamps()
+                .compare(chunks.stampNumber(a), chunks.stamps(), chunks.stampNumber(b));
     }
 }

@@ -5,7 +5,7 @@ import io.annealdb.points.Shape;
 import java.util.Arrays;
 
 /**
- * Where the values of a shape stand in a row of a {@link RowCache}. A column takes as many bytes as
+ * Where the values of a shape stand in a row in {@link RowChunks}. A column takes as many bytes as
  * its values have needed so far: the low ones of an integer, the high ones of a float. No value
  * crosses from one long into the next. Immutable.
  */
@@ -36,7 +36,7 @@ final class RowLayout {
         this.unused = unused;
         offsets = new int[unused.length];
         toTop = new byte[unused.length];
-        int offset = RowCache.HEAD_BITS;
+        int offset = RowChunks.HEAD_BITS;
         for (int column = 0; column < unused.length; column++) {
             if (offset % Long.SIZE > unused[column]) {
                 offset += Long.SIZE - offset % Long.SIZE;
@@ -112,7 +112,7 @@ final class RowLayout {
 
     /** How many more a row would take with a long for each value. */
     int savedLongs() {
-        return (RowCache.HEAD_BITS + Long.SIZE - 1) / Long.SIZE + offsets.length - longs;
+        return (RowChunks.HEAD_BITS + Long.SIZE - 1) / Long.SIZE + offsets.length - longs;
     }
 
     long heapBytes() {

@@ -14,6 +14,7 @@ public final class RowWalk {
     private static final int FIRST_ROWS = 8;
 
     private final RowCache cache;
+    private final RowChunks chunks;
     private final CachedSeries series;
     private final long mark;
     private final long after;
@@ -84,6 +85,7 @@ public final class RowWalk {
             long to,
             SortedPlaces known) {
         this.cache = cache;
+        this.chunks = cache.chunks();
         this.known = known;
         this.end = Math.max(after, known.newest());
         this.series = series;
@@ -136,7 +138,7 @@ public final class RowWalk {
             take();
         }
         long[] older =
-                known == SortedPlaces.NONE ? known.places() : known.between(cache, mark, from, to);
+                known == SortedPlaces.NONE ? known.places() : known.between(chunks, mark, from, to);
         cache.readCost().addWalk(visited + older.length);
         if (after == CachedSeries.NO_ROW) {
             cache.longSeries()
@@ -144,7 +146,7 @@ public final class RowWalk {
         }
         long last = first == places.length ? after : places[places.length - 1];
         CacheRuns runs =
-                CacheRuns.ordered(cache, places, times, first, sorted, last)
+                CacheRuns.ordered(chunks, places, times, first, sorted, last)
                         .withTimes(oneLayout ? times : null);
         places = null; // a list of walks is not to keep the rows of all
         times = null;
@@ -156,9 +158,9 @@ public final class RowWalk {
     }
 
     private void load() {
-        long[] chunk = cache.chunkOf(place);
-        time = chunk[RowCache.offset(place)];
-        link = chunk[RowCache.offset(place) + 1];
+        long[] chunk = chunks.chunkOf(place);
+        time = chunk[RowChunks.offset(place)];
+        link = chunk[RowChunks.offset(place) + 1];
     }
 
     private void take() {
@@ -170,15 +172,15 @@ public final class RowWalk {
         if (place < mark && from <= time && time <= to) {
             add();
         }
-        place = RowCache.placeIn(link);
+        place = RowChunks.placeIn(link);
     }
 
     private void add() {
         if (first == 0) {
             grow();
         }
-        oneLayout &= layout < 0 || layout == RowCache.layoutIn(link);
-        layout = RowCache.layoutIn(link);
+        oneLayout &= layout < 0 || layout == RowChunks.layoutIn(link);
+        layout = RowChunks.layoutIn(link);
         sorted &= first == places.length || time < times[first];
         places[--first] = place;
         times[first] = time;

@@ -11,9 +11,9 @@ record SortedPlaces(long[] places, long newest) {
     static final SortedPlaces NONE = new SortedPlaces(new long[0], CachedSeries.NO_ROW);
 
     /** Those below {@code mark} with a time in {@code [from, to]}. */
-    long[] between(RowCache cache, long mark, long from, long to) {
-        int begin = countBefore(cache, from);
-        int end = to == Long.MAX_VALUE ? places.length : countBefore(cache, to + 1);
+    long[] between(RowChunks chunks, long mark, long from, long to) {
+        int begin = countBefore(chunks, from);
+        int end = to == Long.MAX_VALUE ? places.length : countBefore(chunks, to + 1);
         long[] found = new long[Math.max(0, end - begin)];
         int count = 0;
         for (int i = begin; i < end; i++) {
@@ -24,12 +24,12 @@ record SortedPlaces(long[] places, long newest) {
         return count == found.length ? found : Arrays.copyOf(found, count);
     }
 
-    private int countBefore(RowCache cache, long time) {
+    private int countBefore(RowChunks chunks, long time) {
         int low = 0;
         int high = places.length;
         while (low < high) {
             int middle = low + high >>> 1;
-            if (cache.time(places[middle]) < time) {
+            if (chunks.time(places[middle]) < time) {
                 low = middle + 1;
             } else {
                 high = middle;

@@ -19,18 +19,18 @@ final class SparseCacheRun extends SparseRun {
     private final long[] places;
 
     /** What the runs of one series share. */
-    private record Source(RowCache cache, Shape.Column[] lanes, LaneColumns known) {
+    private record Source(RowChunks chunks, Shape.Column[] lanes, LaneColumns known) {
         Feed feed(int shapeNumber) {
-            return known.of(lanes, cache.shape(shapeNumber));
+            return known.of(lanes, chunks.shape(shapeNumber));
         }
 
         /** Marks the lanes that a row feeds; false if there is none. */
         boolean mark(long place, BitSet fed) {
-            if (!cache.isSparse(place)) {
-                return mark(feed(cache.shapeNumber(place)), fed);
+            if (!chunks.isSparse(place)) {
+                return mark(feed(chunks.shapeNumber(place)), fed);
             }
-            long[] chunk = cache.chunkOf(place);
-            int row = RowCache.offset(place);
+            long[] chunk = chunks.chunkOf(place);
+            int row = RowChunks.offset(place);
             boolean any = false;
             for (int field = SparseRow.fields(chunk, row) - 1; field >= 0; field--) {
                 any |= mark(feed(SparseRow.shapeNumber(chunk, row, field)), fed);
@@ -46,10 +46,10 @@ final class SparseCacheRun extends SparseRun {
         }
 
         void read(long place, ValueSink to) {
-            long[] chunk = cache.chunkOf(place);
-            int row = RowCache.offset(place);
-            if (!cache.isSparse(place)) {
-                RowLayout layout = cache.layout(place);
+            long[] chunk = chunks.chunkOf(place);
+            int row = RowChunks.offset(place);
+            if (!chunks.isSparse(place)) {
+                RowLayout layout = chunks.layout(place);
                 Feed feed = feed(layout.shapeNumber());
                 for (int i = 0; i < feed.size(); i++) {
                     give(feed.lane(i), layout.value(chunk, row, feed.column(i)), to);
@@ -67,15 +67,15 @@ final class SparseCacheRun extends SparseRun {
 
         private void give(int lane, long bits, ValueSink to) {
             boolean isText = lanes[lane].type() == FieldType.STRING;
-            to.take(lane, bits, isText ? cache.texts()[(int) bits] : null);
+            to.take(lane, bits, isText ? chunks.texts()[(int) bits] : null);
         }
     }
 
     private SparseCacheRun(Source source, BitSet fed, long[] places) {
         super(
                 Feed.ofLanes(source.lanes.length, fed),
-                source.cache.time(places[0]),
-                source.cache.time(places[places.length - 1]));
+                source.chunks.time(places[0]),
+                source.chunks.time(places[places.length - 1]));
         this.source = source;
         this.places = places;
     }
@@ -86,8 +86,12 @@ final class SparseCacheRun extends SparseRun {
      * @param places in order of time, then stamp
      */
     static void addRuns(
-            RowCache cache, long[] places, Shape.Column[] lanes, LaneColumns known, List<Run> to) {
-        Source source = new Source(cache, lanes, known);
+            RowChunks chunks,
+            long[] places,
+            Shape.Column[] lanes,
+            LaneColumns known,
+            List<Run> to) {
+        Source source = new Source(chunks, lanes, known);
         long[] picked = new long[Math.min(ROWS_MAX, places.length)];
         BitSet fed = new BitSet();
         int count = 0;
@@ -112,13 +116,13 @@ final class SparseCacheRun extends SparseRun {
     protected void load(boolean whole) {
         size = places.length;
         keys = new long[size];
-        source.cache.times(places, keys);
+        source.chunks.times(places, keys);
     }
 
     @Override
     protected void loadStamps(int from, int to) {
-        stamps = source.cache.stampNumbers(places);
-        stampTable = source.cache.stamps();
+        stamps = source.chunks.stampNumbers(places);
+        stampTable = source.chunks.stamps();
     }
 
     @Override

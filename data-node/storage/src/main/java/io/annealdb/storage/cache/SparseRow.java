@@ -3,7 +3,7 @@ package io.annealdb.storage.cache;
 import io.annealdb.points.Shape;
 
 /**
- * A row of a {@link RowCache} that names its own fields, since its shape is not worth a {@link
+ * A row in {@link RowChunks} that names its own fields, since its shape is not worth a {@link
  * RowLayout}. A field is named by the number of the shape that has it alone. After time and link:
  *
  * <pre>
@@ -12,7 +12,7 @@ import io.annealdb.points.Shape;
  */
 final class SparseRow {
     /** In place of the number of a layout, and of a shape. */
-    static final int LAYOUT = (1 << RowCache.LAYOUT_BITS) - 1;
+    static final int LAYOUT = (1 << RowChunks.LAYOUT_BITS) - 1;
 
     static final int FIELDS_MAX = Character.MAX_VALUE;
 

@@ -2,7 +2,7 @@
  * What has been written and is not in block files yet.
  *
  * <pre>
- *   rows ─▶ {@link RowCache}: chunks of longs, in order of arrival; the rows of a series are linked
+ *   rows ─▶ {@link RowCache} ─▶ {@link RowChunks}: longs, in order of arrival; the rows of a series are linked
  *             └─▶ {@link CachedSeries} ─▶ {@link RowWalk} ─▶ {@link CacheRuns} (sorted, by shape) ─▶ merge, flush, digest
  *                                     └─ {@link LongSeries}: keeps what is walked again and again, sorted
  * </pre>

@@ -46,7 +46,7 @@ class OvertakenRowsTest {
         List<Long> places = new ArrayList<>();
         for (long at = cache.held(SERIES).tail();
                 at != CachedSeries.NO_ROW;
-                at = cache.before(at)) {
+                at = cache.chunks().before(at)) {
             places.add(0, at);
         }
         return places.stream().mapToLong(Long::longValue).toArray();
@@ -82,9 +82,10 @@ class OvertakenRowsTest {
         List<Long> sorted() {
             long[] places = new long[rows.arrived.size() + 3];
             System.arraycopy(rows.places(), 0, places, 3, rows.arrived.size());
-            long[] times = Arrays.stream(places).map(rows.cache::time).toArray();
-            PlaceSort.byTimeAndStamp(rows.cache, places, times, 3);
-            assertThat(times).isEqualTo(Arrays.stream(places).map(rows.cache::time).toArray());
+            long[] times = Arrays.stream(places).map(rows.cache.chunks()::time).toArray();
+            PlaceSort.byTimeAndStamp(rows.cache.chunks(), places, times, 3);
+            assertThat(times)
+                    .isEqualTo(Arrays.stream(places).map(rows.cache.chunks()::time).toArray());
             return Arrays.stream(places, 3, places.length).boxed().toList();
         }
 

@@ -94,13 +94,15 @@ class RowCacheTest {
             long[] places = places(cache, 300);
             for (int column = 0; column < shape.size(); column++) {
                 long[] read = new long[places.length];
-                cache.values(places, column, read);
+                cache.chunks().values(places, column, read);
                 assertThat(read).as("seed %d, column %d", seed, column).isEqualTo(written[column]);
             }
             for (int row = 0; row < places.length; row++) {
-                assertThat(cache.time(places[row])).isEqualTo(row);
-                assertThat(cache.stamps().hlc(cache.stampNumber(places[row]))).isEqualTo(row + 1);
-                assertThat(cache.shape(cache.shapeNumber(places[row]))).isEqualTo(shape);
+                assertThat(cache.chunks().time(places[row])).isEqualTo(row);
+                assertThat(cache.chunks().stamps().hlc(cache.chunks().stampNumber(places[row])))
+                        .isEqualTo(row + 1);
+                assertThat(cache.chunks().shape(cache.chunks().shapeNumber(places[row])))
+                        .isEqualTo(shape);
             }
         }
     }
@@ -129,7 +131,7 @@ class RowCacheTest {
         assertThat(cache.size().heap()).isLessThan(200L * rows.size());
         long[] places = places(cache, rows.size());
         for (int row = 0; row < places.length; row++) {
-            assertThat(cache.shapeAt(places[row])).isEqualTo(rows.shape(row));
+            assertThat(cache.chunks().shapeAt(places[row])).isEqualTo(rows.shape(row));
         }
         for (int row = 0; row < 2; row++) {
             append(
@@ -137,7 +139,7 @@ class RowCacheTest {
                     Rows.builder()
                             .add(KEY, row, new Stamp(2, 1, 1), fields(IntStream.range(0, 30)))
                             .build());
-            assertThat(cache.isSparse(cache.held(KEY).tail())).isEqualTo(row == 0);
+            assertThat(cache.chunks().isSparse(cache.held(KEY).tail())).isEqualTo(row == 0);
         }
     }
 
@@ -187,7 +189,7 @@ class RowCacheTest {
         long place = cache.held(KEY).tail();
         for (int row = rows - 1; row >= 0; row--) {
             places[row] = place;
-            place = cache.before(place);
+            place = cache.chunks().before(place);
         }
         assertThat(place).isEqualTo(CachedSeries.NO_ROW);
         return places;

@@ -68,6 +68,27 @@ class SubqueryRewritesTest {
         assertSameAnswers(elsewhere, 500);
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    (SELECT g FROM m$)               | d = h   | 240
+                    (SELECT g FROM m$)               | d != h  | 0
+                    (SELECT g FROM m GROUP BY h$)    | h = d   | 60
+                    (SELECT g FROM m GROUP BY h$)    | h != d  | 180
+                    (SELECT g FROM m GROUP BY *$)    | h = h   | 240
+                    m                                | h = h   | 180
+                    m                                | h != h  | 60
+                    m, (SELECT g FROM m GROUP BY *$) | h = h   | 420
+                    (SELECT g FROM m GROUP BY *$), m | h != h  | 60
+                    """)
+    void twoMissingTagsAreEqualInASubqueryAlone(String from, String condition, int rows) {
+        String count = "SELECT count(g) FROM %s WHERE %s".formatted(from, condition);
+
+        assertThat(assertSameAnswer(count)).matches(rows == 0 ? "" : "(?s).*\\b" + rows + "\\s*");
+    }
+
     private void assertSameAnswers(boolean elsewhere, int count) {
         if (elsewhere) {
             cluster.keepingNames(1 << 20);

@@ -81,6 +81,40 @@ public record SeriesFilter(SeriesPredicate series, boolean exact) {
                 : binary;
     }
 
+    /**
+     * For the rows of a subquery: there two tags that are both missing are equal, as in InfluxDB.
+     *
+     * @param condition null reads as true
+     */
+    public static Expr equatingMissingTags(Expr condition, Predicate<String> isField) {
+        return condition == null
+                ? null
+                : Exprs.rewrite(
+                        condition,
+                        term ->
+                                term instanceof Expr.Binary binary
+                                                && isTag(binary.left(), isField)
+                                                && isTag(binary.right(), isField)
+                                        ? equatingMissingTags(binary)
+                                        : term);
+    }
+
+    private static Expr equatingMissingTags(Expr.Binary ofTags) {
+        Expr left = ofTags.left();
+        Expr right = ofTags.right();
+        return switch (ofTags.operator()) {
+            case EQ ->
+                    new Expr.Binary(Operator.OR, ofTags, Exprs.and(missing(left), missing(right)));
+            case NEQ ->
+                    Exprs.and(ofTags, new Expr.Binary(Operator.OR, present(left), present(right)));
+            default -> ofTags;
+        };
+    }
+
+    private static Expr missing(Expr tag) {
+        return new Expr.Binary(Operator.EQ, tag, new Expr.StringLiteral(""));
+    }
+
     private static boolean isTag(Expr operand, Predicate<String> isField) {
         return unwrapped(operand) instanceof Expr.VarRef ref && !isField(ref, isField);
     }

@@ -104,6 +104,10 @@ public record FoundMeasurement(
                                         == field.getValue());
     }
 
+    boolean isSubquery() {
+        return subqueryTags != null;
+    }
+
     /** Another one with the same fields, in the same sources. */
     public FoundMeasurement named(String other) {
         return new FoundMeasurement(

@@ -44,6 +44,7 @@ public final class MeasurementRead {
     private final FoundMeasurement found;
     private final Set<String> names;
     private final Map<String, FieldType> fieldsOfStatement;
+    private final Expr condition;
     private final SeriesFilter filter;
     private List<FieldRange> ranges;
     private final CompiledSelect select;
@@ -73,7 +74,8 @@ public final class MeasurementRead {
             PointBudget budget) {
         this.found = found;
         this.names = Set.of(found.name());
-        this.filter = SeriesFilter.ofSelect(select.condition(), fieldsOfStatement::containsKey);
+        this.condition = conditionOn(found, select, fieldsOfStatement);
+        this.filter = SeriesFilter.ofSelect(condition, fieldsOfStatement::containsKey);
         this.fieldsOfStatement = fieldsOfStatement;
         this.ranges = FieldRanges.of(select.condition(), fieldsOfStatement);
         this.select = select;
@@ -85,11 +87,23 @@ public final class MeasurementRead {
         this.found = found;
         this.names = names;
         this.fieldsOfStatement = of.fieldsOfStatement;
-        this.filter = of.filter;
+        boolean sameKind = found.isSubquery() == of.found.isSubquery();
+        this.condition = sameKind ? of.condition : conditionOn(found, of.select, fieldsOfStatement);
+        this.filter =
+                sameKind
+                        ? of.filter
+                        : SeriesFilter.ofSelect(condition, fieldsOfStatement::containsKey);
         this.ranges = of.ranges;
         this.select = of.select;
         this.budget = of.budget;
         this.picked = of.picked;
+    }
+
+    private static Expr conditionOn(
+            FoundMeasurement found, CompiledSelect select, Map<String, FieldType> fields) {
+        return found.isSubquery()
+                ? SeriesFilter.equatingMissingTags(select.condition(), fields::containsKey)
+                : select.condition();
     }
 
     /**
@@ -375,8 +389,7 @@ public final class MeasurementRead {
     private void want(List<ColumnReader.Wanted> columns) {
         List<ColumnReader.Wanted> all = new ArrayList<>(columns);
         if (!filter.exact()) {
-            Expr residual =
-                    SeriesFilter.residual(select.condition(), fieldsOfStatement::containsKey);
+            Expr residual = SeriesFilter.residual(condition, fieldsOfStatement::containsKey);
             rows = RowFilter.of(residual, fieldsOfStatement, found.mixedFields(), ranges);
             all.addAll(rows.columns());
         }

@@ -26,6 +26,9 @@ public final class BlockReader {
     /** Reading over a gap of so many bytes costs less than another system call. */
     private static final int GAP_BYTES = 4 * 1024;
 
+    /** Of the blocks that are {@linkplain #expectAmong expected}. */
+    private static final int EXPECTED_MAX = 1 << 20;
+
     private final BlockFile file;
     private final BlockCursor index;
     private final boolean counted;
@@ -38,6 +41,10 @@ public final class BlockReader {
 
     private long fetchedFrom;
     private long fetchedTo;
+
+    // Offsets in the file.
+    private long expectedFrom;
+    private long expectedTo;
 
     private FileStatistics.Cursor statistics; // null until asked for
     private StampTable stamps; // the same
@@ -65,6 +72,19 @@ public final class BlockReader {
     /** A run over one block, which is read when a merge comes to it. */
     public Run run(int block, Feed feed) {
         return new BlockRun(this, block, feed);
+    }
+
+    /**
+     * So many of the blocks from one to another are about to be read, in any order. If they lie
+     * close together, the first read fetches all.
+     */
+    public void expectAmong(int first, int last, int count) {
+        long from = index.offset(first);
+        long to = index.offset(last) + index.bytes(last);
+        if (to - from <= Math.min(EXPECTED_MAX, (long) GAP_BYTES * count)) {
+            expectedFrom = from;
+            expectedTo = to;
+        }
     }
 
     /**
@@ -204,28 +224,39 @@ public final class BlockReader {
     /** Where the bytes at an offset of the file stand in {@link #fetched}. */
     private int fetch(long offset, int length) {
         if (offset < fetchedFrom || offset + length > fetchedTo) {
-            long before = fetchedTo - fetchedFrom;
-            // What was fetched mostly ends within a block.
-            long gap = offset - fetchedTo;
-            boolean goesOn =
-                    before > 0 && offset >= fetchedFrom && gap <= Math.max(before, GAP_BYTES);
-            long wanted = goesOn ? Math.min(4 * Math.max(before, gap), FETCHED_MAX) : 0;
-            int size = (int) Math.max(length, Math.min(wanted, file.blocksEnd() - offset));
-            if (fetchedFor == arrays.series() || fetched.length < size + PackedBits.SLACK_BYTES) {
-                fetched = new byte[size + PackedBits.SLACK_BYTES];
+            if (expectedFrom <= offset && offset < expectedTo) {
+                read(expectedFrom, (int) (expectedTo - expectedFrom));
+            } else {
+                read(offset, Math.max(length, readAhead(offset)));
             }
-            fetchedFrom = offset;
-            fetchedTo = offset;
-            try {
-                file.read(offset, ByteBuffer.wrap(fetched, 0, size));
-            } catch (EOFException e) {
-                throw file.damaged(e.getMessage());
-            } catch (IOException e) {
-                throw new UncheckedIOException(file.path() + " cannot be read", e);
-            }
-            fetchedTo = offset + size;
         }
         fetchedFor = arrays.series();
         return (int) (offset - fetchedFrom);
+    }
+
+    /** How many bytes to fetch at an offset, by what was fetched last. */
+    private int readAhead(long offset) {
+        long before = fetchedTo - fetchedFrom;
+        // What was fetched mostly ends within a block.
+        long gap = offset - fetchedTo;
+        boolean goesOn = before > 0 && offset >= fetchedFrom && gap <= Math.max(before, GAP_BYTES);
+        long wanted = goesOn ? Math.min(4 * Math.max(before, gap), FETCHED_MAX) : 0;
+        return (int) Math.min(wanted, file.blocksEnd() - offset);
+    }
+
+    private void read(long offset, int size) {
+        if (fetchedFor == arrays.series() || fetched.length < size + PackedBits.SLACK_BYTES) {
+            fetched = new byte[size + PackedBits.SLACK_BYTES];
+        }
+        fetchedFrom = offset;
+        fetchedTo = offset;
+        try {
+            file.read(offset, ByteBuffer.wrap(fetched, 0, size));
+        } catch (EOFException e) {
+            throw file.damaged(e.getMessage());
+        } catch (IOException e) {
+            throw new UncheckedIOException(file.path() + " cannot be read", e);
+        }
+        fetchedTo = offset + size;
     }
 }

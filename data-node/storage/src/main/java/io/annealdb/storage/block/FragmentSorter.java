@@ -5,7 +5,6 @@ import io.annealdb.points.Shape;
 import io.annealdb.storage.merge.MergedRows;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,14 +30,14 @@ final class FragmentSorter {
     private final Map<Shape, Integer> shapeNumbers = new HashMap<>();
     private final List<ShapeBuffer> filled =
             new ArrayList<>(); // one may stand there again after each of its blocks
-    private final Map<BitSet, ShapeBuffer> byLanes = new HashMap<>();
-    private final BitSet picked = new BitSet();
+    private final Map<LaneSet, ShapeBuffer> byLanes = new HashMap<>();
+    private final LaneSet picked = new LaneSet();
     private Shape.Column[] lanes;
     private MergedRows rows;
     private int row;
     private ShapeBuffer uniform;
     private int[] uniformStamps;
-    private List<BitSet> groups; // null unless the piece is cut into them
+    private List<LaneSet> groups; // null unless the piece is cut into them
     private int group;
     private int[] done = new int[8]; // stamps of the row's fragments that are written
     private int doneCount;
@@ -55,9 +54,9 @@ final class FragmentSorter {
     /** Takes a piece to be sorted by {@link #fill}. */
     void start(MergedRows piece) {
         if (!Arrays.equals(piece.lanes(), lanes)) {
-            lanes = piece.lanes();
             byLanes.clear();
         }
+        lanes = piece.lanes();
         rows = piece;
         row = 0;
         doneCount = 0;
@@ -66,7 +65,7 @@ final class FragmentSorter {
             uniform = null;
             groups = LaneGroups.apart(piece);
         } else {
-            uniform = alike ? bufferOfPicked() : null;
+            uniform = alike ? bufferOf(picked) : null;
             groups = !alike && LaneGroups.areNeeded(piece) ? LaneGroups.of(piece) : null;
         }
         group = 0;
@@ -96,7 +95,7 @@ final class FragmentSorter {
     }
 
     private boolean isPickedKnown() {
-        return byLanes.containsKey(picked) || shapeNumbers.containsKey(shapeOfPicked());
+        return byLanes.containsKey(picked) || shapeNumbers.containsKey(shapeOf(picked));
     }
 
     /**
@@ -105,7 +104,8 @@ final class FragmentSorter {
     private boolean pickUniform() {
         picked.clear();
         uniformStamps = null;
-        for (int lane = 0; lane < lanes.length; lane++) {
+        for (int i = 0; i < rows.filledCount(); i++) {
+            int lane = rows.filledLane(i);
             int present = rows.present(lane);
             if (present == 0) {
                 continue;
@@ -118,7 +118,7 @@ final class FragmentSorter {
             if (uniformStamps == null) {
                 uniformStamps = stampOf;
             }
-            picked.set(lane);
+            picked.add(lane);
         }
         return true;
     }
@@ -127,19 +127,19 @@ final class FragmentSorter {
         return Arrays.equals(a, 0, size, b, 0, size);
     }
 
-    private ShapeBuffer bufferOfPicked() {
-        ShapeBuffer known = byLanes.get(picked);
+    private ShapeBuffer bufferOf(LaneSet some) {
+        ShapeBuffer known = byLanes.get(some);
         if (known == null) {
-            known = buffer(shapeOfPicked());
-            byLanes.put((BitSet) picked.clone(), known);
+            known = buffer(shapeOf(some));
+            byLanes.put(some.copy(), known);
         }
         return known;
     }
 
-    private Shape shapeOfPicked() {
-        List<Shape.Column> columns = new ArrayList<>();
-        picked.stream().forEach(lane -> columns.add(lanes[lane]));
-        return new Shape(columns);
+    private Shape shapeOf(LaneSet some) {
+        Shape.Column[] columns = new Shape.Column[some.size()];
+        Arrays.setAll(columns, column -> lanes[some.get(column)]);
+        return Shape.of(columns);
     }
 
     private ShapeBuffer newBuffer(Shape shape) {
@@ -169,16 +169,15 @@ final class FragmentSorter {
 
     private ShapeBuffer fillGroups() {
         for (; group < groups.size(); group++, row = 0) {
-            picked.clear();
-            picked.or(groups.get(group));
-            ShapeBuffer to = bufferOfPicked();
-            int[] stampOf = rows.stampOf(picked.nextSetBit(0));
+            LaneSet some = groups.get(group);
+            ShapeBuffer to = bufferOf(some);
+            int[] stampOf = rows.stampOf(some.get(0));
             for (; row < rows.size(); row++) {
                 if (stampOf[row] >= 0) {
                     if (to.isFull()) {
                         return to;
                     }
-                    addFragment(to, stampOf[row]);
+                    addFragment(to, some, stampOf[row]);
                 }
             }
         }
@@ -205,11 +204,8 @@ final class FragmentSorter {
             int stamp = uniformStamps[row + i];
             uniform.stamps[to + i] = stamps.of(rows.stamps().hlc(stamp), rows.stamps().rest(stamp));
         }
-        int column = 0;
-        for (int lane = 0; lane < lanes.length; lane++) {
-            if (rows.present(lane) == 0) {
-                continue;
-            }
+        for (int column = 0; column < picked.size(); column++) {
+            int lane = picked.get(column);
             if (uniform.texts[column] == null) {
                 System.arraycopy(rows.bits(lane), row, uniform.columns[column], to, count);
             } else {
@@ -217,7 +213,6 @@ final class FragmentSorter {
                     uniform.text(column, to + i, rows.text(rows.bits(lane)[row + i]));
                 }
             }
-            column++;
         }
         uniform.size += count;
     }
@@ -236,22 +231,24 @@ final class FragmentSorter {
 
     /** Adds the fragments of a row; stops before one whose buffer is full. */
     private ShapeBuffer addRow() {
-        for (int lane = 0; lane < lanes.length; lane++) {
+        for (int i = 0; i < rows.filledCount(); i++) {
+            int lane = rows.filledLane(i);
             int stamp = rows.stampOf(lane)[row];
             if (stamp < 0 || isDone(stamp)) {
                 continue;
             }
             picked.clear();
-            for (int other = lane; other < lanes.length; other++) {
+            for (int j = i; j < rows.filledCount(); j++) {
+                int other = rows.filledLane(j);
                 if (rows.stampOf(other)[row] >= 0 && sameStamp(rows.stampOf(other)[row], stamp)) {
-                    picked.set(other);
+                    picked.add(other);
                 }
             }
-            ShapeBuffer to = bufferOfPicked();
+            ShapeBuffer to = bufferOf(picked);
             if (to.isFull()) {
                 return to;
             }
-            addFragment(to, stamp);
+            addFragment(to, picked, stamp);
             markDone(stamp);
         }
         return null;
@@ -277,20 +274,18 @@ final class FragmentSorter {
         done[doneCount++] = stamp;
     }
 
-    private void addFragment(ShapeBuffer to, int stamp) {
+    private void addFragment(ShapeBuffer to, LaneSet some, int stamp) {
         reserve(to, 1);
         int at = to.size++;
         to.times[at] = rows.time(row);
         to.stamps[at] = stamps.of(rows.stamps().hlc(stamp), rows.stamps().rest(stamp));
-        int column = 0;
-        for (int lane = picked.nextSetBit(0); lane >= 0; lane = picked.nextSetBit(lane + 1)) {
-            long bits = rows.bits(lane)[row];
+        for (int column = 0; column < some.size(); column++) {
+            long bits = rows.bits(some.get(column))[row];
             if (to.texts[column] == null) {
                 to.columns[column][at] = bits;
             } else {
                 to.text(column, at, rows.text(bits));
             }
-            column++;
         }
     }
 

@@ -4,7 +4,6 @@ import io.annealdb.points.digest.ItemHash;
 import io.annealdb.storage.merge.MergedRows;
 import io.annealdb.storage.merge.StampTable;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -45,7 +44,8 @@ final class LaneGroups {
     private static long shapeHash(MergedRows rows, int row) {
         long hash = 0;
         int first = -1;
-        for (int lane = 0; lane < rows.lanes().length; lane++) {
+        for (int i = 0; i < rows.filledCount(); i++) {
+            int lane = rows.filledLane(i);
             int stamp = rows.stampOf(lane)[row];
             if (stamp >= 0) {
                 first = first < 0 ? stamp : first;
@@ -61,32 +61,33 @@ final class LaneGroups {
     }
 
     /** Each lane that has a value is in one of them. */
-    static List<BitSet> of(MergedRows rows) {
+    static List<LaneSet> of(MergedRows rows) {
         return of(rows, isShort(rows) ? 1 : SHARED_ROWS_MIN);
     }
 
     /** Each lane that has a value by itself. */
-    static List<BitSet> apart(MergedRows rows) {
+    static List<LaneSet> apart(MergedRows rows) {
         return of(rows, Integer.MAX_VALUE);
     }
 
-    private static List<BitSet> of(MergedRows rows, int sharedMin) {
-        List<BitSet> groups = new ArrayList<>();
-        Map<Long, BitSet> byHash = new HashMap<>();
-        for (int lane = 0; lane < rows.lanes().length; lane++) {
+    private static List<LaneSet> of(MergedRows rows, int sharedMin) {
+        List<LaneSet> groups = new ArrayList<>();
+        Map<Long, LaneSet> byHash = new HashMap<>();
+        for (int i = 0; i < rows.filledCount(); i++) {
+            int lane = rows.filledLane(i);
             if (rows.present(lane) == 0) {
                 continue;
             }
-            BitSet own = new BitSet();
-            BitSet first =
+            LaneSet own = new LaneSet();
+            LaneSet first =
                     rows.present(lane) < sharedMin
                             ? null
                             : byHash.putIfAbsent(laneHash(rows, lane), own);
-            BitSet group = first != null && areAlike(rows, first.nextSetBit(0), lane) ? first : own;
+            LaneSet group = first != null && areAlike(rows, first.get(0), lane) ? first : own;
             if (group == own) {
                 groups.add(own);
             }
-            group.set(lane);
+            group.add(lane);
         }
         return groups;
     }

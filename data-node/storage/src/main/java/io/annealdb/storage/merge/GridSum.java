@@ -50,7 +50,8 @@ public final class GridSum {
         hashStamps(rows.stamps());
         long[] laneHash = fieldHashes.of(rows.lanes());
         int bucket = GridGeometry.bucket(series);
-        for (int lane = 0; lane < rows.lanes().length; lane++) {
+        for (int i = 0; i < rows.filledCount(); i++) {
+            int lane = rows.filledLane(i);
             if (rows.present(lane) > 0) {
                 long[] bits = rows.bits(lane);
                 if (rows.isText(lane)) {

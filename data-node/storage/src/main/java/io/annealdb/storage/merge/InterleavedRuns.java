@@ -77,9 +77,6 @@ final class InterleavedRuns {
             rowStamps = new int[targets.length];
         }
         Arrays.fill(rowStamps, 0, out.size - first, MergedRows.ABSENT);
-        for (int i = 0; i < out.fedCount(); i++) {
-            Arrays.fill(out.stampOf[out.fedLane(i)], first, out.size, MergedRows.ABSENT);
-        }
         for (int i = 0; i < runs.size(); i++) {
             scatter(runs.get(i), ends[i] - runs.get(i).at, first, withStamps);
         }
@@ -183,11 +180,11 @@ final class InterleavedRuns {
         byte[][] texts = run.texts[place];
         long[] bits = out.bits[lane];
         int[] stampOf = out.stampOf[lane];
+        out.addValues(lane, count);
         for (int i = 0; i < count; i++) {
             long value = source[run.at + i];
             bits[targets[i]] = texts == null ? value : out.addText(texts[(int) value]);
             stampOf[targets[i]] = stamps[i];
         }
-        out.present[lane] += count;
     }
 }

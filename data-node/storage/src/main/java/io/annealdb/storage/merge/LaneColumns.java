@@ -12,6 +12,9 @@ import java.util.Map;
 public final class LaneColumns {
     private static final int KNOWN_MAX = 4_096;
 
+    /** So many more: each file may have a shape for each field. */
+    private static final int KNOWN_PER_LANE = 2;
+
     /**
      * With more lanes for each column of a shape, its columns are looked up instead of the lanes.
      */
@@ -31,7 +34,7 @@ public final class LaneColumns {
         }
         Feed known = byShape.get(shape);
         if (known == null) {
-            if (byShape.size() == KNOWN_MAX) {
+            if (byShape.size() >= KNOWN_MAX + (long) KNOWN_PER_LANE * lanes.length) {
                 byShape.clear();
             }
             known = isSparse(shape) ? byColumns(shape) : byLanes(shape);

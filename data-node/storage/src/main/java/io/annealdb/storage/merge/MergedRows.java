@@ -3,11 +3,13 @@ package io.annealdb.storage.merge;
 import io.annealdb.points.FieldType;
 import io.annealdb.points.Shape;
 import java.util.Arrays;
-import java.util.List;
 
 /**
  * A piece of a merge: rows in order, strictly by time, and for each lane the value that won there,
  * with its stamp. Filled and cleared again and again; for one thread.
+ *
+ * <p>A piece costs time by the lanes that it has values in: a series may have thousands of fields,
+ * and few in each row. All other lanes are {@link #ABSENT} throughout, and stay so.
  */
 public final class MergedRows {
     /** Most rows of a piece. */
@@ -28,19 +30,20 @@ public final class MergedRows {
     long[] times = new long[FIRST_ROWS];
     long[][] bits = new long[0][];
     int[][] stampOf = new int[0][];
-    int[] present = new int[0];
-    private final FedLanes fed = new FedLanes();
+    private int[] present = new int[0];
+    private int[] filled = new int[0];
+    private int filledCount;
+
+    /** No row from here on has been written to, even by a merge that has failed. */
+    private int reserved;
+
     final StampTable stamps = new StampTable(64);
     private byte[][] texts = new byte[16][];
     private int textCount;
     long textBytes;
 
-    /**
-     * @param feeding all runs of the series, if only the lanes that these feed are to be kept up:
-     *     then {@link #stampOf} says nothing of other lanes. Null for all lanes
-     */
-    void start(Shape.Column[] newLanes, List<Run> feeding) {
-        fed.start(newLanes.length, feeding);
+    void start(Shape.Column[] newLanes) {
+        clear();
         rowsMax = Math.min(ROWS_MAX, 1 + VALUES_MAX / Math.max(1, newLanes.length));
         // Arrays are kept from series to series, unless they would be both long and many.
         if (times.length > rowsMax
@@ -55,13 +58,14 @@ public final class MergedRows {
             bits = Arrays.copyOf(bits, newLanes.length);
             stampOf = Arrays.copyOf(stampOf, newLanes.length);
             present = new int[newLanes.length];
+            filled = new int[newLanes.length];
             for (int lane = had; lane < newLanes.length; lane++) {
                 bits[lane] = new long[times.length];
                 stampOf[lane] = new int[times.length];
+                Arrays.fill(stampOf[lane], ABSENT);
             }
         }
         lanes = newLanes;
-        clear();
     }
 
     void clear() {
@@ -69,20 +73,46 @@ public final class MergedRows {
         textCount = 0;
         textBytes = 0;
         stamps.clear();
-        Arrays.fill(present, 0);
+        for (int i = 0; i < filledCount; i++) {
+            present[filled[i]] = 0;
+            Arrays.fill(stampOf[filled[i]], 0, reserved, ABSENT);
+        }
+        filledCount = 0;
+        reserved = 0;
     }
 
     /** Makes room for more rows. */
     void reserve(int more) {
         int needed = size + more;
         if (needed > times.length) {
-            int capacity = Math.min(rowsMax, Math.max(needed, 2 * times.length));
-            times = Arrays.copyOf(times, capacity);
-            for (int lane = 0; lane < bits.length; lane++) {
-                bits[lane] = Arrays.copyOf(bits[lane], capacity);
-                stampOf[lane] = Arrays.copyOf(stampOf[lane], capacity);
-            }
+            grow(Math.min(rowsMax, Math.max(needed, 2 * times.length)));
         }
+        reserved = needed;
+    }
+
+    private void grow(int capacity) {
+        for (int lane = 0; lane < bits.length; lane++) {
+            bits[lane] = Arrays.copyOf(bits[lane], capacity);
+            stampOf[lane] = Arrays.copyOf(stampOf[lane], capacity);
+            Arrays.fill(stampOf[lane], times.length, capacity, ABSENT);
+        }
+        times = Arrays.copyOf(times, capacity);
+    }
+
+    /**
+     * To be called before so many values, one at least, are put into rows that have none in the
+     * lane.
+     */
+    void addValues(int lane, int count) {
+        if (present[lane] == 0) {
+            filled[filledCount++] = lane;
+        }
+        present[lane] += count;
+    }
+
+    /** The piece has all its rows. */
+    void finish() {
+        Arrays.sort(filled, 0, filledCount);
     }
 
     int addText(byte[] text) {
@@ -98,14 +128,23 @@ public final class MergedRows {
         return lanes;
     }
 
-    /** How many lanes may have values in this series. */
-    public int fedCount() {
-        return fed.count();
+    /** How many lanes have values in this piece, or had until these were dropped. */
+    public int filledCount() {
+        return filledCount;
     }
 
     /** One of these; they ascend. */
-    public int fedLane(int index) {
-        return fed.lane(index);
+    public int filledLane(int index) {
+        return filled[index];
+    }
+
+    /** Of all lanes. */
+    public int values() {
+        int values = 0;
+        for (int i = 0; i < filledCount; i++) {
+            values += present[filled[i]];
+        }
+        return values;
     }
 
     public int size() {
@@ -126,7 +165,7 @@ public final class MergedRows {
     }
 
     public boolean has(int lane, int row) {
-        return present[lane] > 0 && stampOf[lane][row] != ABSENT;
+        return stampOf[lane][row] != ABSENT;
     }
 
     /** Takes a value out, as if it had never been there. */

@@ -39,10 +39,24 @@ public final class SeriesMerge {
 
     private static final int PAUSE_STEPS = 32;
 
+    /**
+     * With so many open runs for each value of a row, a heap finds the next row faster than a look
+     * at each.
+     */
+    private static final int HEAP_RUNS_PER_VALUE = 16;
+
+    /** Fewer open runs are never worth a heap. */
+    private static final int HEAP_RUNS_MIN = 32;
+
     private final MergedRows out;
     private final List<Run> pending = new ArrayList<>();
     private int nextPending;
     private final List<Run> active = new ArrayList<>();
+
+    /** While {@link #byHeap}, the open runs are here between two rows, and none is active. */
+    private final RunHeap waiting = new RunHeap();
+
+    private boolean byHeap;
     private InterleavedRuns interleaved; // null until runs overlap
     private int pause; // steps until that is tried again
 
@@ -122,7 +136,9 @@ public final class SeriesMerge {
         order();
         nextPending = 0;
         active.clear();
-        out.start(lanes, withStamps ? null : pending);
+        waiting.clear();
+        byHeap = false;
+        out.start(lanes);
     }
 
     /** A series has few runs, which mostly come in order: there is nothing to sort then. */
@@ -156,25 +172,89 @@ public final class SeriesMerge {
     /**
      * The same.
      *
-     * @param rowsMax behind which no more are needed: no run is loaded for their sake
+     * @param rowsMax after which no more are needed: no run is loaded for their sake
      */
     public boolean next(long rowsMax) {
         out.clear();
         long enough = Math.min(out.rowsMax, rowsMax);
         while (out.size < enough
                 && out.textBytes < MergedRows.TEXT_BYTES_MAX
-                && (!active.isEmpty() || activateNext())) {
-            long key = smallestKey();
-            while (nextPending < pending.size()
-                    && pending.get(nextPending).firstKey(ascending) <= key) {
-                activateNext();
-                key = smallestKey();
-            }
-            if (!active.isEmpty()) {
+                && (hasOpenRuns() || activateNext())) {
+            long key = activateBefore(smallestKey());
+            if (!waiting.isEmpty()) {
+                advanceByHeap(key);
+            } else if (!active.isEmpty()) {
                 advance(key, (int) enough - out.size);
             }
         }
+        out.finish();
+        chooseWay();
         return out.size > 0;
+    }
+
+    private boolean hasOpenRuns() {
+        return !active.isEmpty() || !waiting.isEmpty();
+    }
+
+    /**
+     * Opens the runs that begin at or before the next row.
+     *
+     * @param key the smallest of the open runs
+     * @return that of the next row
+     */
+    private long activateBefore(long key) {
+        long smallest = key;
+        while (nextPending < pending.size()
+                && pending.get(nextPending).firstKey(ascending) <= smallest) {
+            activateNext();
+            if (byHeap) {
+                smallest = waiting.leastKey();
+            } else if (!active.isEmpty()) {
+                Run newest = active.getLast();
+                smallest = Math.min(smallest, newest.keys[newest.at]);
+            }
+        }
+        return smallest;
+    }
+
+    /** The next piece is likely to be as sparse as this one. */
+    private void chooseWay() {
+        int open = active.size() + waiting.size();
+        byHeap =
+                open >= HEAP_RUNS_MIN
+                        && (long) open * out.size > (long) HEAP_RUNS_PER_VALUE * out.values();
+        if (byHeap) {
+            shelveActive();
+        }
+        while (!byHeap && !waiting.isEmpty()) {
+            active.add(waiting.poll());
+            examined = 0;
+        }
+    }
+
+    private void shelveActive() {
+        for (int i = 0; i < active.size(); i++) {
+            waiting.add(active.get(i));
+        }
+        active.clear();
+    }
+
+    /** As {@link #advance}, with a look at those runs alone that have a row at the key. */
+    private void advanceByHeap(long key) {
+        while (!waiting.isEmpty() && waiting.leastKey() == key) {
+            active.add(waiting.poll());
+        }
+        Run first = active.getFirst();
+        long bound =
+                nextPending < pending.size()
+                        ? Math.min(waiting.leastKey(), pending.get(nextPending).firstKey(ascending))
+                        : waiting.leastKey();
+        if (active.size() == 1 && key < bound && first.unique && !first.isTouchedBy(deletes)) {
+            copy(first, first.lowerBound(first.at, bound));
+        } else {
+            mergeRow(key);
+        }
+        shelveActive();
     }
 
     /**
@@ -246,7 +326,7 @@ public final class SeriesMerge {
      * @return null if {@link #next} is to be asked: rows must be merged, or nothing is left
      */
     public Run nextAlone(boolean withTexts) {
-        if (withStamps || !active.isEmpty()) {
+        if (withStamps || hasOpenRuns()) {
             return null;
         }
         while (nextPending < pending.size()) {
@@ -282,7 +362,9 @@ public final class SeriesMerge {
         pending.set(nextPending++, null);
         run.skipped = skipped;
         run.open(ascending, from, to);
-        if (run.at < run.size) {
+        if (run.at < run.size && byHeap) {
+            waiting.add(run);
+        } else if (run.at < run.size) {
             active.add(run);
             examined = 0;
         }
@@ -298,7 +380,7 @@ public final class SeriesMerge {
         return from <= run.minTime()
                 && run.maxTime() <= to
                 && meetsNone(run)
-                && (active.isEmpty() || run.lastKey(ascending) < smallestKey());
+                && (!hasOpenRuns() || run.lastKey(ascending) < smallestKey());
     }
 
     /** Whether the next run shares its times with no other, and no delete speaks of them. */
@@ -311,7 +393,7 @@ public final class SeriesMerge {
     }
 
     private long smallestKey() {
-        long key = Long.MAX_VALUE;
+        long key = waiting.leastKey();
         for (int i = 0; i < active.size(); i++) {
             Run run = active.get(i);
             key = Math.min(key, run.keys[run.at]);
@@ -328,13 +410,8 @@ public final class SeriesMerge {
             stampNumbers = new int[count];
             run.enterStamps(count, out.stamps, stampNumbers);
         }
-        for (int i = 0, place = 0; i < out.fedCount(); i++) {
-            int lane = out.fedLane(i);
-            if (place < run.feed.size() && run.feed.lane(place) == lane) {
-                copyLane(run, place++, count, stampNumbers);
-            } else {
-                Arrays.fill(out.stampOf[lane], out.size, out.size + count, -1);
-            }
+        for (int place = 0; place < run.feed.size(); place++) {
+            copyLane(run, place, count, stampNumbers);
         }
         out.size += count;
         run.at += count;
@@ -371,7 +448,7 @@ public final class SeriesMerge {
         int lane = run.feed.lane(place);
         int[] stampOf = out.stampOf[lane];
         long[] source = run.bits[place];
-        out.present[lane] += count;
+        out.addValues(lane, count);
         if (stampNumbers == null) {
             Arrays.fill(stampOf, out.size, out.size + count, 0);
         } else {
@@ -393,9 +470,6 @@ public final class SeriesMerge {
         out.reserve(1);
         int row = out.size;
         long time = ascending ? key : ~key;
-        for (int i = 0; i < out.fedCount(); i++) {
-            out.stampOf[out.fedLane(i)][row] = -1;
-        }
         boolean any = false;
         boolean byStamps = withStamps || mayConflict(key);
         for (int i = active.size() - 1; i >= 0; i--) {
@@ -409,12 +483,6 @@ public final class SeriesMerge {
             }
         }
         if (any) {
-            for (int i = 0; i < out.fedCount(); i++) {
-                int lane = out.fedLane(i);
-                if (out.stampOf[lane][row] >= 0) {
-                    out.present[lane]++;
-                }
-            }
             out.times[row] = time;
             out.size++;
         }
@@ -480,7 +548,9 @@ public final class SeriesMerge {
     private void challenge(int lane, long value, byte[] text) {
         int row = out.size;
         int holder = out.stampOf[lane][row];
-        if (holder >= 0) {
+        if (holder == MergedRows.ABSENT) {
+            out.addValues(lane, 1);
+        } else {
             int order = out.stamps.compare(rowStamp, out.stamps, holder);
             if (order < 0) {
                 return;

@@ -75,7 +75,8 @@ public final class StampSummer {
         }
         Arrays.fill(entryOf, 0, numbers, null);
         long[] fields = fieldHashes.of(rows.lanes());
-        for (int lane = 0; lane < fields.length; lane++) {
+        for (int i = 0; i < rows.filledCount(); i++) {
+            int lane = rows.filledLane(i);
             if (rows.present(lane) > 0) {
                 addLane(rows, lane, fields[lane]);
             }

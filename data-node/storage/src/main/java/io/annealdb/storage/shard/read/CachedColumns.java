@@ -42,10 +42,8 @@ public final class CachedColumns {
         reader.startAll(series.key(), series.id(), SeriesReader.Wanted.ALL_VALUES);
         while (reader.next()) {
             MergedRows rows = reader.rows();
-            for (int lane = 0; lane < rows.lanes().length; lane++) {
-                if (rows.present(lane) > 0) {
-                    found.add(rows.lanes()[lane]);
-                }
+            for (int i = 0; i < rows.filledCount(); i++) {
+                found.add(rows.lanes()[rows.filledLane(i)]);
             }
         }
     }

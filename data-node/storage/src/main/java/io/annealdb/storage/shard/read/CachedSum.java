@@ -6,7 +6,6 @@ import io.annealdb.points.digest.DigestGrid;
 import io.annealdb.points.digest.ItemHash.SeriesHash;
 import io.annealdb.storage.cache.CacheRuns;
 import io.annealdb.storage.merge.GridSum;
-import io.annealdb.storage.merge.LaneColumns;
 import io.annealdb.storage.merge.LaneUnions;
 import io.annealdb.storage.merge.MergedRows;
 import io.annealdb.storage.merge.Run;
@@ -20,7 +19,6 @@ final class CachedSum {
     private final MergedRows merged = new MergedRows();
     private final SeriesMerge merge = new SeriesMerge(merged);
     private LaneUnions unions; // of one walk over a cache: a shard may live to see many shapes
-    private LaneColumns columns; // as unions
 
     CachedSum(GridSum sum) {
         this.sum = sum;
@@ -28,12 +26,10 @@ final class CachedSum {
 
     void beginWalk() {
         unions = new LaneUnions();
-        columns = new LaneColumns();
     }
 
     void endWalk() {
         unions = null;
-        columns = null;
     }
 
     void add(CacheRuns rows, SeriesHash hash, DigestGrid grid) {
@@ -46,7 +42,7 @@ final class CachedSum {
     void add(CacheRuns rows, List<Delete> deletes, SeriesHash hash, DigestGrid grid) {
         Shape.Column[] lanes = unions.of(rows.shapes());
         List<Run> runs = new ArrayList<>();
-        rows.addRuns(lanes, columns, runs);
+        rows.addRuns(lanes, unions.columns(), runs);
         merge.start(lanes, runs, deletes, true, true, Long.MIN_VALUE, Long.MAX_VALUE);
         while (merge.next()) {
             sum.add(grid, hash, merged);

@@ -11,6 +11,7 @@ import io.annealdb.points.digest.SliceSet;
 import io.annealdb.points.digest.StampSums;
 import io.annealdb.storage.index.SeriesIndex;
 import io.annealdb.storage.merge.GridSum;
+import io.annealdb.storage.merge.LaneUnions;
 import io.annealdb.storage.shard.state.Snapshot;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -50,8 +51,9 @@ final class CellSeries {
     private final SeriesIndex index;
     private final GridGeometry geometry;
     private final CellMembers members;
+    private final LaneUnions unions = new LaneUnions();
     private final Map<Integer, SeriesSums> ahead = new HashMap<>();
-    private int next = -1; // the cell behind those that were summed last
+    private int next = -1; // the cell after those that were summed last
     private int step = 1;
     private long cellValues; // of the cell that was asked for last
     private SliceSet slices = SliceSet.ALL; // of the cells that were summed last
@@ -98,7 +100,8 @@ final class CellSeries {
 
     private SeriesReader readerOf(int window) {
         return new SeriesReader(
-                snapshot.between(geometry.windowStart(window), geometry.windowLast(window)));
+                snapshot.between(geometry.windowStart(window), geometry.windowLast(window)),
+                unions);
     }
 
     SeriesSums of(int window, int bucket, SliceSet wanted) {

@@ -513,7 +513,7 @@ public final class LocalView extends IndexedNames implements ShardView {
                     && valuesLeft > 0
                     && out.textBytes() < textBytesMax
                     && probe.next()) {
-                valuesLeft -= (long) probe.rows().size() * probe.rows().lanes().length;
+                valuesLeft -= probe.rows().values();
                 new VersionRows(series, probe.rows(), out).addAll();
             }
         }

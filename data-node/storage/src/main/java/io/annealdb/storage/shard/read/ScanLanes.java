@@ -270,8 +270,8 @@ final class ScanLanes {
 
     SeriesColumns columns(SeriesKey series, MergedRows rows) {
         SeriesColumns.Column[] columns = allMissing.clone();
-        for (int i = 0; i < rows.fedCount(); i++) {
-            for (int field : fieldsOf[rows.fedLane(i)]) {
+        for (int i = 0; i < rows.filledCount(); i++) {
+            for (int field : fieldsOf[rows.filledLane(i)]) {
                 if (columns[field] == SeriesColumns.Column.MISSING) {
                     columns[field] = column(rows, lanesOf[field]);
                 }

@@ -67,9 +67,7 @@ final class SeriesCounter {
         }
         MergedRows rows = reader.rows();
         addTimes(rows.times(), rows.size());
-        for (int lane = 0; lane < rows.lanes().length; lane++) {
-            values += rows.present(lane);
-        }
+        values += rows.values();
         return true;
     }
 

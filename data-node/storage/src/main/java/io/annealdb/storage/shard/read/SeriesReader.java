@@ -35,9 +35,8 @@ public final class SeriesReader {
     private final SeriesPlaces places;
     private final MergedRows rows = new MergedRows();
     private final SeriesMerge merge = new SeriesMerge(rows);
-    private final LaneUnions unions = new LaneUnions();
-
-    private final LaneColumns columns = new LaneColumns();
+    private final LaneColumns columns;
+    private final LaneUnions unions;
     private BitSet leftOut = new BitSet(0);
     private int steps;
 
@@ -58,6 +57,26 @@ public final class SeriesReader {
      * @param places where the series are that are read
      */
     SeriesReader(Snapshot snapshot, boolean counted, ColumnArrays arrays, SeriesPlaces places) {
+        this(snapshot, counted, arrays, places, new LaneUnions());
+    }
+
+    /**
+     * For a view or a digest.
+     *
+     * @param unions of the thread's earlier readers, which know the fields of the same series
+     */
+    SeriesReader(Snapshot snapshot, LaneUnions unions) {
+        this(snapshot, true, ColumnArrays.usedAgain(), new SeriesPlaces(snapshot), unions);
+    }
+
+    private SeriesReader(
+            Snapshot snapshot,
+            boolean counted,
+            ColumnArrays arrays,
+            SeriesPlaces places,
+            LaneUnions unions) {
+        this.unions = unions;
+        this.columns = unions.columns();
         this.snapshot = snapshot;
         this.arrays = arrays;
         this.caches = new CachedRows(snapshot);
@@ -245,13 +264,24 @@ public final class SeriesReader {
     private void addBlocks(int file, Shape.Column[] lanes, Wanted wanted, List<Run> runs) {
         BlockReader reader = files[file];
         BlockCursor blocks = places.blocks(file, wanted.from(), wanted.to());
+        int before = runs.size();
+        int first = -1;
+        int last = -1;
+        boolean inOrder = true;
         for (int block = blocks.first(); block < blocks.end(); block++) {
             if (within(blocks, block, wanted)) {
                 Feed fed = columns.of(lanes, blocks.shape(block));
                 if (!fed.isEmpty()) {
-                    runs.add(reader.run(block, fed));
+                    Run run = reader.run(block, fed);
+                    inOrder &= first < 0 || runs.getLast().minTime() <= run.minTime();
+                    runs.add(run);
+                    first = first < 0 ? block : first;
+                    last = block;
                 }
             }
+        }
+        if (!inOrder) {
+            reader.expectAmong(first, last, runs.size() - before);
         }
     }
 

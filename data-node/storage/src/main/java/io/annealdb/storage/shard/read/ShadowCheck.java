@@ -157,7 +157,8 @@ public final class ShadowCheck {
     }
 
     private boolean isAbove(MergedRows held, int row, int series) {
-        for (int lane = 0; lane < held.lanes().length; lane++) {
+        for (int i = 0; i < held.filledCount(); i++) {
+            int lane = held.filledLane(i);
             if (held.has(lane, row)
                     && held.stamps().get(held.stampOf(lane)[row]).compareTo(stamp) > 0
                     && points().has(series, held.times()[row], held.lanes()[lane].name())) {

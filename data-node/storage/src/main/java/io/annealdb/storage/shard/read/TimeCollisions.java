@@ -28,6 +28,12 @@ final class TimeCollisions {
      */
     private static final int BLOCKS_MAX = 1 << 17;
 
+    /**
+     * Where a block overlaps more others on average, as those of optional fields do, an overlap
+     * counts as a collision too: a merge decodes each once, a check of all pairs many times.
+     */
+    private static final int PAIRS_PER_BLOCK_MAX = 4;
+
     private final List<BlockReader> readers;
     private SeriesBlocks blocks; // null until it is needed: it loads the indexes of all files
     private final BitSet noFiles = new BitSet(0);
@@ -49,11 +55,49 @@ final class TimeCollisions {
 
     /** Closed ranges that hold all times which two files have of a series. */
     RangeSet<Long> inFiles(int id) {
-        RangeSet<Long> found = TreeRangeSet.create();
         if (blocks == null) {
             blocks = new SeriesBlocks(Each.map(readers, BlockReader::file));
         }
         blocks.find(id, List.of(), noFiles);
+        return hasManyPairs() ? overlaps() : collisions();
+    }
+
+    private boolean hasManyPairs() {
+        long left = (long) PAIRS_PER_BLOCK_MAX * blocks.size();
+        for (int i = 0; i < blocks.size() && left >= 0; i++) {
+            for (int j = i + 1;
+                    j < blocks.size() && blocks.get(j).minTime() <= blocks.get(i).maxTime();
+                    j++) {
+                left--;
+            }
+        }
+        return left < 0;
+    }
+
+    /** Where blocks of two files overlap; reads none. */
+    private RangeSet<Long> overlaps() {
+        RangeSet<Long> found = TreeRangeSet.create();
+        Block[] longest = new Block[readers.size()]; // by file, the one so far that ends last
+        for (int i = 0; i < blocks.size(); i++) {
+            Block block = blocks.get(i);
+            for (Block other : longest) {
+                if (other != null
+                        && other.file() != block.file()
+                        && block.minTime() <= other.maxTime()) {
+                    found.add(
+                            Range.closed(
+                                    block.minTime(), Math.min(block.maxTime(), other.maxTime())));
+                }
+            }
+            Block before = longest[block.file()];
+            longest[block.file()] =
+                    before == null || before.maxTime() < block.maxTime() ? block : before;
+        }
+        return found;
+    }
+
+    private RangeSet<Long> collisions() {
+        RangeSet<Long> found = TreeRangeSet.create();
         for (int i = 0; i < blocks.size(); i++) {
             Block one = blocks.get(i);
             for (int j = i + 1;
@@ -105,8 +149,20 @@ final class TimeCollisions {
         if (first >= 0) {
             return true;
         }
-        for (int i = ~first; i < times.length && times[i] <= last; i++) {
-            if (times[i] == last || Arrays.binarySearch(times(file, block), times[i]) >= 0) {
+        int end = Arrays.binarySearch(times, last);
+        if (end >= 0 || end == first) {
+            return end >= 0;
+        }
+        long[] own = times(file, block);
+        return own.length < first - end
+                ? anyAmong(own, 0, own.length, times)
+                : anyAmong(times, ~first, ~end, own);
+    }
+
+    /** Whether one of the times {@code [from, to)} is among others, which ascend. */
+    private static boolean anyAmong(long[] times, int from, int to, long[] others) {
+        for (int i = from; i < to; i++) {
+            if (Arrays.binarySearch(others, times[i]) >= 0) {
                 return true;
             }
         }

@@ -47,6 +47,9 @@ final class VersionRows {
 
     /** Whether each row has all lanes, under one stamp. */
     private boolean areUniform() {
+        if (rows.filledCount() < rows.lanes().length) {
+            return false;
+        }
         for (int lane = 1; lane < rows.lanes().length; lane++) {
             if (!Arrays.equals(
                     rows.stampOf(0), 0, rows.size(), rows.stampOf(lane), 0, rows.size())) {
@@ -60,7 +63,8 @@ final class VersionRows {
     private int onlyStamp(int row) {
         lanes.clear();
         int only = SEVERAL;
-        for (int lane = 0; lane < rows.lanes().length; lane++) {
+        for (int i = 0; i < rows.filledCount(); i++) {
+            int lane = rows.filledLane(i);
             if (rows.has(lane, row)) {
                 if (!lanes.isEmpty() && rows.stampOf(lane)[row] != only) {
                     return SEVERAL;
@@ -74,7 +78,8 @@ final class VersionRows {
 
     private void addByStamp(int row) {
         Map<Stamp, BitSet> byStamp = new TreeMap<>();
-        for (int lane = 0; lane < rows.lanes().length; lane++) {
+        for (int i = 0; i < rows.filledCount(); i++) {
+            int lane = rows.filledLane(i);
             if (rows.has(lane, row)) {
                 byStamp.computeIfAbsent(
                                 rows.stamps().get(rows.stampOf(lane)[row]), stamp -> new BitSet())

@@ -9,7 +9,6 @@ import io.annealdb.storage.cache.CacheRuns;
 import io.annealdb.storage.cache.CachedSeries;
 import io.annealdb.storage.cache.RowCache;
 import io.annealdb.storage.cache.RowWalk;
-import io.annealdb.storage.merge.LaneColumns;
 import io.annealdb.storage.merge.LaneUnions;
 import io.annealdb.storage.merge.MergedRows;
 import io.annealdb.storage.merge.Run;
@@ -30,10 +29,8 @@ final class CacheOutput {
     private final MergedRows rows = new MergedRows();
     private final SeriesMerge merge = new SeriesMerge(rows);
     private final LaneUnions unions = new LaneUnions();
-    private final LaneColumns columns = new LaneColumns();
 
     private CacheOutput(KeptDeletes kept, BlockFileWriter writer) {
-
         this.kept = kept;
         this.writer = writer;
     }
@@ -98,7 +95,7 @@ final class CacheOutput {
         SeriesKey key = series.key();
         Shape.Column[] lanes = unions.of(held.shapes());
         List<Run> runs = new ArrayList<>(1);
-        held.addRuns(lanes, columns, runs);
+        held.addRuns(lanes, unions.columns(), runs);
         List<Delete> deletes = kept.reaching(key, held.minTime(), held.maxTime());
         merge.start(lanes, runs, deletes, true, true, Long.MIN_VALUE, Long.MAX_VALUE);
         writer.startSeries(key, series.id());

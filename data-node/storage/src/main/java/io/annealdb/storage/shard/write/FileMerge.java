@@ -183,7 +183,7 @@ final class FileMerge {
                 SeriesReader.Wanted.versions(blocks.get(from).minTime(), last));
         while (reader.next()) {
             MergedRows rows = reader.rows();
-            long values = (long) rows.size() * rows.lanes().length;
+            long values = rows.values();
             if (!changed) {
                 writer.addInherited(rows);
             } else if (forgotten.dropFrom(series.key(), series.id(), rows)) {

@@ -13,7 +13,6 @@ import io.annealdb.storage.shard.state.Snapshot;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.roaringbitmap.RoaringBitmap;
 
 /**
@@ -91,7 +90,7 @@ final class ForgottenValues {
                     }
                 });
         points += rows.cardinality();
-        return IntStream.range(0, piece.lanes().length).anyMatch(lane -> piece.present(lane) > 0);
+        return piece.values() > 0;
     }
 
     /**

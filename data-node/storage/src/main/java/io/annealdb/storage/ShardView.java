@@ -104,6 +104,9 @@ public interface ShardView extends ShardContent, Closeable {
      */
     Rows versions(SeriesKey series, long first, long last, int rowsMax, long textBytesMax);
 
+    /** What all {@link #versions} of that time come to in a digest. */
+    CellDigest versionSum(SeriesKey series, long first, long last);
+
     @Override
     void close();
 }

@@ -24,6 +24,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Series whose rows have different fields, and so blocks that overlap in time. */
 class OptionalFieldsTest {
@@ -112,7 +113,7 @@ class OptionalFieldsTest {
         assertSameInEachOrder();
     }
 
-    /** A merge leaves the lanes alone that a series does not feed; they hold the series before. */
+    /** A merge leaves the lanes alone that a series does not feed. */
     @ParameterizedTest
     @MethodSource("seeds")
     void seriesWithFewOfManyFieldsAgreeWithTheModel(long seed) throws IOException {
@@ -174,6 +175,43 @@ class OptionalFieldsTest {
         }
         ShardReads.assertHolds(fixture.shard, fixture.model, all);
         fixture.shard.flush();
+        ShardReads.assertHoldsValues(fixture.shard, fixture.model);
+    }
+
+    /** Hundreds of blocks of a series are open at once, and few have a value in any one row. */
+    @ParameterizedTest
+    @ValueSource(longs = {0, 1, 2})
+    void seriesWithHundredsOfRareFieldsAgreeWithTheModel(long seed) throws IOException {
+        open(seed, 200);
+        List<String> all = new ArrayList<>(FIELDS);
+        IntStream.range(0, 300).forEach(field -> all.add("f" + field));
+        for (int file = 0; file < 3; file++) {
+            Rows.Builder rows = Rows.builder();
+            for (int row = 0; row < 1_500; row++) {
+                // The rare fields pause in the middle, where one field is alone.
+                int time = random.nextInt(3_000);
+                int field = time / 300 == 5 ? 1 : random.nextInt(all.size());
+                rows.add(
+                        series(row % 8 / 7),
+                        time,
+                        fixture.rows.nextStamp(),
+                        Map.of(all.get(field), value(field % 3)));
+            }
+            fixture.store(rows.build());
+            if (file == seed) {
+                delete(
+                        new Delete(
+                                fixture.rows.nextStamp(),
+                                new SeriesPredicate.SeriesIs(series(0)),
+                                2_000,
+                                2_100));
+            }
+            if (file < 2) {
+                fixture.shard.flush();
+            }
+        }
+        ShardReads.assertHolds(fixture.shard, fixture.model, all);
+        fixture.shard.compactFully();
         ShardReads.assertHoldsValues(fixture.shard, fixture.model);
     }
 

@@ -84,6 +84,9 @@ public interface ReplicaSnapshot extends Closeable {
     Rows versions(SeriesKey series, long first, long last, int rowsMax, long textBytesMax)
             throws IOException;
 
+    /** What all {@link #versions} of that time come to in a digest. */
+    CellDigest versionSum(SeriesKey series, long first, long last) throws IOException;
+
     @Override
     void close();
 }

@@ -164,9 +164,14 @@ final class LeafExchange {
                 || sums.slices().size() != 1 << log) {
             throw new IOException("the successor answered about other slices: " + answers.get(0));
         }
-        for (int child = 0; child < sums.slices().size(); child++) {
+        // All sums first: slices that are read one after another share their blocks.
+        CellDigest[] ownSums = new CellDigest[1 << log];
+        for (int child = 0; child < ownSums.length; child++) {
+            ownSums[child] = reader.sum(series, ref.cell().window(), ref.slice().child(log, child));
+        }
+        for (int child = 0; child < ownSums.length; child++) {
             Slice slice = ref.slice().child(log, child);
-            CellDigest own = reader.sum(series, ref.cell().window(), slice);
+            CellDigest own = ownSums[child];
             Answer.Sum theirs = sums.slices().get(child);
             if (own.values() > 0 && Salted.fold(own, salt) != theirs.folded()) {
                 if (theirs.values() == 0) {

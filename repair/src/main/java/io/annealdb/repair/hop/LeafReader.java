@@ -1,5 +1,6 @@
 package io.annealdb.repair.hop;
 
+import com.google.common.collect.Iterables;
 import io.annealdb.points.Delete;
 import io.annealdb.points.Rows;
 import io.annealdb.points.SeriesKey;
@@ -22,7 +23,7 @@ final class LeafReader {
     /** Likewise, bytes of its strings. */
     static final long LEAF_TEXT_BYTES_MAX = 4 << 20;
 
-    /** A page ends behind the point with which it reaches so many rows, or soon after. */
+    /** A page ends after the point with which it reaches so many rows, or soon after. */
     private static final int PAGE_ROWS = 1 << 13;
 
     /** Or so many bytes of strings. */
@@ -41,7 +42,7 @@ final class LeafReader {
     private final SliceSet within;
 
     /**
-     * @param findings told what is left out
+     * @param findings notified of what is left out
      * @param hiding deletes that the snapshot may not know: what they hide is left out
      */
     LeafReader(
@@ -137,10 +138,16 @@ final class LeafReader {
         }
     }
 
-    /** The sum of a slice, read page by page. */
+    /** The sum of a slice; where deletes may hide some of it, read page by page. */
     CellDigest sum(SeriesKey series, int window, Slice slice) throws IOException {
         CellDigest[] sum = {CellDigest.EMPTY};
-        pages(series, window, slice, page -> sum[0] = sum[0].plus(page.digest()));
+        if (Iterables.any(hiding, delete -> delete.series().matches(series))) {
+            pages(series, window, slice, page -> sum[0] = sum[0].plus(page.digest()));
+        } else {
+            for (SliceSet.Span span : spans(window, slice)) {
+                sum[0] = sum[0].plus(snapshot.versionSum(series, span.first(), span.last()));
+            }
+        }
         return sum[0];
     }
 }

@@ -133,6 +133,11 @@ abstract class ListedSnapshot implements ReplicaSnapshot {
                 .toList();
     }
 
+    @Override
+    public CellDigest versionSum(SeriesKey key, long first, long last) {
+        return leaf(key, first, last).digest();
+    }
+
     private Leaf leaf(SeriesKey key, long first, long last) {
         return new Leaf(
                 key, rows(key, first, last, Integer.MAX_VALUE, Long.MAX_VALUE), hash, List.of());

@@ -140,6 +140,11 @@ final class StorageReplica implements ShardReplica {
         }
 
         @Override
+        public CellDigest versionSum(SeriesKey series, long first, long last) {
+            return view.versionSum(series, first, last);
+        }
+
+        @Override
         public void close() {
             view.close();
         }

@@ -40,13 +40,18 @@ public final class GridSum {
     }
 
     public void add(DigestGrid grid, SeriesHash series, MergedRows rows) {
+        add(grid, series, rows, 0, rows.size());
+    }
+
+    /** Adds the rows {@code [from, to)} of a piece. */
+    public void add(DigestGrid grid, SeriesHash series, MergedRows rows, int from, int to) {
         int size = rows.size();
         if (rowHash.length < size) {
             rowHash = new long[size];
             windowOf = new int[size];
             values = new long[size];
         }
-        hashRows(series, rows.times(), size);
+        hashRows(series, rows.times(), from, to);
         hashStamps(rows.stamps());
         long[] laneHash = fieldHashes.of(rows.lanes());
         int bucket = GridGeometry.bucket(series);
@@ -55,22 +60,22 @@ public final class GridSum {
             if (rows.present(lane) > 0) {
                 long[] bits = rows.bits(lane);
                 if (rows.isText(lane)) {
-                    hashTexts(rows, lane);
+                    hashTexts(rows, lane, from, to);
                     bits = values;
                 }
-                addLane(grid, bucket, series, laneHash[lane], bits, rows.stampOf(lane), size);
+                addLane(grid, bucket, series, laneHash[lane], bits, rows.stampOf(lane), from, to);
             }
         }
     }
 
-    private void hashRows(SeriesHash series, long[] times, int size) {
-        for (int row = 0; row < size; row++) {
+    private void hashRows(SeriesHash series, long[] times, int from, int to) {
+        for (int row = from; row < to; row++) {
             rowHash[row] = ItemHash.row(series, times[row]);
         }
         long windowLast = Long.MIN_VALUE;
         long windowFirst = Long.MAX_VALUE;
         int window = 0;
-        for (int row = 0; row < size; row++) {
+        for (int row = from; row < to; row++) {
             if (times[row] < windowFirst || times[row] > windowLast) {
                 window = geometry.window(times[row]);
                 windowFirst = geometry.windowStart(window);
@@ -90,8 +95,8 @@ public final class GridSum {
         }
     }
 
-    private void hashTexts(MergedRows rows, int lane) {
-        for (int row = 0; row < rows.size(); row++) {
+    private void hashTexts(MergedRows rows, int lane, int from, int to) {
+        for (int row = from; row < to; row++) {
             if (rows.has(lane, row)) {
                 values[row] = hash.text(rows.text(rows.bits(lane)[row]));
             }
@@ -106,10 +111,11 @@ public final class GridSum {
             long field,
             long[] bits,
             int[] stampOf,
-            int size) {
-        for (int at = 0; at < size; ) {
+            int from,
+            int to) {
+        for (int at = from; at < to; ) {
             int end = at + 1;
-            while (end < size && windowOf[end] == windowOf[at]) {
+            while (end < to && windowOf[end] == windowOf[at]) {
                 end++;
             }
             addStretch(grid, bucket, series, field, bits, stampOf, at, end);

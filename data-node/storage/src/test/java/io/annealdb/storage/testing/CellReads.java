@@ -59,6 +59,7 @@ final class CellReads {
                 assertThat(view.seriesSums(window, bucket, SliceSet.ALL).total()).isEqualTo(sum);
                 List<CellDigest> slices = view.sliceSums(window, bucket);
                 assertThat(total(slices, SliceSet.ALL)).isEqualTo(sum);
+                assertThat(sumInHalves(view, byCell.get(cell), grid, window)).isEqualTo(sum);
                 SliceSet some = new SliceSet(random.nextLong() & random.nextLong());
                 assertThat(view.seriesSums(window, bucket, some).total())
                         .isEqualTo(total(slices, some));
@@ -67,6 +68,28 @@ final class CellReads {
             }
             assertNarrowedCellsAddUp(view, cells, random);
         }
+    }
+
+    /** Of each series of a cell, up to one of its values and from there on. */
+    private static CellDigest sumInHalves(
+            ShardView view, List<ModelShard.Place> cell, GridGeometry grid, int window) {
+        CellDigest total = CellDigest.EMPTY;
+        for (List<ModelShard.Place> own :
+                cell.stream().collect(groupingBy(ModelShard.Place::series)).values()) {
+            ModelShard.Place middle = own.get(own.size() / 2);
+            total =
+                    total.plus(
+                                    view.versionSum(
+                                            middle.series(),
+                                            grid.windowStart(window),
+                                            middle.time() - 1))
+                            .plus(
+                                    view.versionSum(
+                                            middle.series(),
+                                            middle.time(),
+                                            grid.windowLast(window)));
+        }
+        return total;
     }
 
     /** Cells of any windows, each with a random half of its subcells. */

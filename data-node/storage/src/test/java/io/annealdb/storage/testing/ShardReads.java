@@ -48,6 +48,7 @@ public final class ShardReads {
         var rows = model.read(fields);
         try (ShardView view = shard.view()) {
             assertThat(versions(view)).isEqualTo(visible);
+            assertSlicesAddUp(view, visible);
             assertThat(read(view, fields, true)).isEqualTo(rows);
             assertThat(read(view, fields, false)).isEqualTo(rows);
             assertThat(firstRows(view, fields, true)).isEqualTo(ends(rows, TreeMap::firstEntry));
@@ -347,6 +348,49 @@ public final class ShardReads {
                 from = rows.time(rows.size() - 1) + 1;
                 rows = page(view, series, from);
             }
+        }
+        return found;
+    }
+
+    /** Slices that follow one another, leave a gap or go back, each read in pages or summed. */
+    private static void assertSlicesAddUp(
+            ShardView view, TreeMap<ModelShard.Place, ModelShard.Version> visible) {
+        Random random = new Random(visible.size());
+        List<ModelShard.Place> places = List.copyOf(visible.keySet());
+        for (int walk = 0; walk < 3 && !places.isEmpty(); walk++) {
+            SeriesKey series = places.get(random.nextInt(places.size())).series();
+            List<ModelShard.Place> own =
+                    places.stream().filter(place -> place.series().equals(series)).toList();
+            long[] ends =
+                    random.ints(8, 0, own.size())
+                            .mapToLong(at -> own.get(at).time())
+                            .sorted()
+                            .toArray();
+            long first = Long.MIN_VALUE;
+            for (long last : ends) {
+                long from = first;
+                TreeMap<ModelShard.Place, ModelShard.Version> expected = new TreeMap<>();
+                own.stream()
+                        .filter(place -> from <= place.time() && place.time() <= last)
+                        .forEach(place -> expected.put(place, visible.get(place)));
+                if (random.nextBoolean()) {
+                    assertThat(view.versionSum(series, from, last).values())
+                            .isEqualTo(expected.size());
+                } else {
+                    assertThat(slice(view, series, from, last)).isEqualTo(expected);
+                }
+                first = last + (random.nextInt(4) == 0 ? random.nextInt(-3, 5) : 1);
+            }
+        }
+    }
+
+    private static TreeMap<ModelShard.Place, ModelShard.Version> slice(
+            ShardView view, SeriesKey series, long first, long last) {
+        TreeMap<ModelShard.Place, ModelShard.Version> found = new TreeMap<>();
+        Rows rows = view.versions(series, first, last, 2, Long.MAX_VALUE);
+        while (!rows.isEmpty()) {
+            add(rows, found);
+            rows = view.versions(series, rows.time(rows.size() - 1) + 1, last, 2, Long.MAX_VALUE);
         }
         return found;
     }

@@ -49,9 +49,6 @@ import org.roaringbitmap.RoaringBitmap;
 
 /** A view over a snapshot. */
 public final class LocalView extends IndexedNames implements ShardView {
-    /** A page of versions has fewer rows than are asked for where they are wider. */
-    private static final int VALUES_A_ROW = 32;
-
     /** The fields of fewer measurements are looked up one by one. */
     private static final int LOOKUPS_MIN = 64;
 
@@ -65,6 +62,7 @@ public final class LocalView extends IndexedNames implements ShardView {
     private final List<SnapshotSeries> byTime = new CopyOnWriteArrayList<>(); // with all
     private final List<GroupedScan> groupedScans = new ArrayList<>(0);
     private SeriesReader probe; // null until it is needed
+    private VersionReader versions; // the same
 
     private ComparedCells cells; // null until asked for
 
@@ -503,21 +501,29 @@ public final class LocalView extends IndexedNames implements ShardView {
 
     @Override
     public Rows versions(SeriesKey series, long first, long last, int rowsMax, long textBytesMax) {
-        Rows.Builder out = Rows.builder();
+        int id = idOf(series);
+        return id < 0
+                ? Rows.builder().build()
+                : versions().read(series, id, first, last, rowsMax, textBytesMax);
+    }
+
+    @Override
+    public CellDigest versionSum(SeriesKey series, long first, long last) {
+        int id = idOf(series);
+        return id < 0 ? CellDigest.EMPTY : versions().sum(series, id, first, last);
+    }
+
+    /** Negative if the shard's database has no such series. */
+    private int idOf(SeriesKey series) {
         snapshot.loadIds(); // the series of a copied file are not in the index before
-        int id = index.find(series);
-        if (id >= 0) {
-            probe().startAll(series, id, SeriesReader.Wanted.versions(first, last));
-            long valuesLeft = (long) rowsMax * VALUES_A_ROW;
-            while (out.size() < rowsMax
-                    && valuesLeft > 0
-                    && out.textBytes() < textBytesMax
-                    && probe.next()) {
-                valuesLeft -= probe.rows().values();
-                new VersionRows(series, probe.rows(), out).addAll();
-            }
+        return index.find(series);
+    }
+
+    private VersionReader versions() {
+        if (versions == null) {
+            versions = new VersionReader(new SeriesReader(snapshot), geometry);
         }
-        return out.build();
+        return versions;
     }
 
     @Override

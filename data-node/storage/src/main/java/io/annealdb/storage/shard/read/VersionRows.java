@@ -3,103 +3,122 @@ package io.annealdb.storage.shard.read;
 import io.annealdb.points.Rows;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.Shape;
-import io.annealdb.points.Stamp;
 import io.annealdb.storage.merge.MergedRows;
+import io.annealdb.storage.merge.StampTable;
 import java.util.Arrays;
-import java.util.BitSet;
-import java.util.Map;
-import java.util.TreeMap;
 
-/** Splits merged rows into one row for each stamp, in the order of the stamps. */
+/** Splits merged rows of one series into one row for each stamp, in the order of the stamps. */
 final class VersionRows {
-    private static final int SEVERAL = -1;
-
     private final MergedRows rows;
     private final Rows.Builder out;
-    private final int series;
-    private final BitSet lanes = new BitSet();
-    private BitSet lastLanes = new BitSet();
-    private int lastShape;
+    private final SeriesKey series;
 
-    VersionRows(SeriesKey key, MergedRows rows, Rows.Builder out) {
+    /** The first {@link #count} are those of the row that is added. */
+    private int[] lanes = {};
+
+    private int count;
+
+    private int[] lastLanes = {};
+    private int lastShape;
+    private long values;
+
+    /**
+     * @param rows into which one piece after another is merged
+     */
+    VersionRows(SeriesKey series, MergedRows rows, Rows.Builder out) {
         this.rows = rows;
         this.out = out;
-        this.series = out.series(key);
+        this.series = series;
     }
 
-    void addAll() {
-        if (areUniform()) {
-            lanes.set(0, rows.lanes().length);
-            for (int row = 0; row < rows.size(); row++) {
-                add(row, rows.stamps().get(rows.stampOf(0)[row]), lanes);
+    /** How many were added. */
+    long values() {
+        return values;
+    }
+
+    /** Adds the rows {@code [from, to)} of the piece. */
+    void add(int from, int to) {
+        int number = out.series(series);
+        lanes = lanes.length < rows.filledCount() ? new int[rows.filledCount()] : lanes;
+        boolean uniform = areUniform(from, to);
+        for (int row = from; row < to; row++) {
+            if (!uniform || row == from) {
+                findLanes(row);
             }
-            return;
-        }
-        for (int row = 0; row < rows.size(); row++) {
-            int stamp = onlyStamp(row);
-            if (stamp == SEVERAL) {
-                addByStamp(row);
+            if (uniform || hasOneStamp(row)) {
+                addVersion(number, row, 0, count);
             } else {
-                add(row, rows.stamps().get(stamp), lanes);
+                addByStamp(number, row);
             }
         }
     }
 
-    /** Whether each row has all lanes, under one stamp. */
-    private boolean areUniform() {
-        if (rows.filledCount() < rows.lanes().length) {
-            return false;
-        }
-        for (int lane = 1; lane < rows.lanes().length; lane++) {
-            if (!Arrays.equals(
-                    rows.stampOf(0), 0, rows.size(), rows.stampOf(lane), 0, rows.size())) {
+    /** Whether each row has all lanes that have values, under one stamp. */
+    private boolean areUniform(int from, int to) {
+        int[] first = rows.stampOf(rows.filledLane(0));
+        for (int i = 1; i < rows.filledCount(); i++) {
+            if (!Arrays.equals(first, from, to, rows.stampOf(rows.filledLane(i)), from, to)) {
                 return false;
             }
         }
-        return rows.present(0) == rows.size();
+        return true;
     }
 
-    /** The number of the stamp that all values of a row have; notes their lanes. */
-    private int onlyStamp(int row) {
-        lanes.clear();
-        int only = SEVERAL;
+    private void findLanes(int row) {
+        count = 0;
         for (int i = 0; i < rows.filledCount(); i++) {
-            int lane = rows.filledLane(i);
-            if (rows.has(lane, row)) {
-                if (!lanes.isEmpty() && rows.stampOf(lane)[row] != only) {
-                    return SEVERAL;
-                }
-                only = rows.stampOf(lane)[row];
-                lanes.set(lane);
+            if (rows.has(rows.filledLane(i), row)) {
+                lanes[count++] = rows.filledLane(i);
             }
         }
-        return only;
     }
 
-    private void addByStamp(int row) {
-        Map<Stamp, BitSet> byStamp = new TreeMap<>();
-        for (int i = 0; i < rows.filledCount(); i++) {
-            int lane = rows.filledLane(i);
-            if (rows.has(lane, row)) {
-                byStamp.computeIfAbsent(
-                                rows.stamps().get(rows.stampOf(lane)[row]), stamp -> new BitSet())
-                        .set(lane);
-            }
-        }
-        byStamp.forEach((stamp, some) -> add(row, stamp, some));
+    private boolean hasOneStamp(int row) {
+        return endOfStamp(row, 0) == count;
     }
 
-    private void add(int row, Stamp stamp, BitSet some) {
-        if (!some.equals(lastLanes)) {
-            lastLanes = (BitSet) some.clone();
-            lastShape =
-                    out.shape(
-                            new Shape(some.stream().mapToObj(lane -> rows.lanes()[lane]).toList()));
+    /** After the lanes from an index on that have the same stamp. */
+    private int endOfStamp(int row, int from) {
+        int end = from + 1;
+        while (end < count && compareStamps(row, lanes[from], lanes[end]) == 0) {
+            end++;
         }
-        out.row(series, rows.time(row), lastShape, out.stamp(stamp));
-        for (int lane = some.nextSetBit(0); lane >= 0; lane = some.nextSetBit(lane + 1)) {
+        return end;
+    }
+
+    private int compareStamps(int row, int lane, int other) {
+        StampTable stamps = rows.stamps();
+        return stamps.compare(rows.stampOf(lane)[row], stamps, rows.stampOf(other)[row]);
+    }
+
+    private void addByStamp(int number, int row) {
+        int[] sorted =
+                Arrays.stream(lanes, 0, count)
+                        .boxed()
+                        .sorted((lane, other) -> compareStamps(row, lane, other))
+                        .mapToInt(Integer::intValue)
+                        .toArray();
+        System.arraycopy(sorted, 0, lanes, 0, count);
+        for (int from = 0, to; from < count; from = to) {
+            to = endOfStamp(row, from);
+            addVersion(number, row, from, to);
+        }
+    }
+
+    /** Of the {@link #lanes} from one index to before another, which ascend. */
+    private void addVersion(int number, int row, int from, int to) {
+        if (!Arrays.equals(lanes, from, to, lastLanes, 0, lastLanes.length)) {
+            lastLanes = Arrays.copyOfRange(lanes, from, to);
+            Shape.Column[] columns = new Shape.Column[lastLanes.length];
+            Arrays.setAll(columns, column -> rows.lanes()[lastLanes[column]]);
+            lastShape = out.shape(Shape.of(columns));
+        }
+        int stamp = out.stamp(rows.stamps().get(rows.stampOf(lanes[from])[row]));
+        out.row(number, rows.time(row), lastShape, stamp);
+        for (int lane : lastLanes) {
             long bits = rows.bits(lane)[row];
             out.value(rows.isText(lane) ? out.text(rows.text(bits)) : bits);
         }
+        values += to - from;
     }
 }

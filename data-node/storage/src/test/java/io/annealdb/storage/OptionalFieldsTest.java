@@ -213,6 +213,17 @@ class OptionalFieldsTest {
         ShardReads.assertHolds(fixture.shard, fixture.model, all);
         fixture.shard.compactFully();
         ShardReads.assertHoldsValues(fixture.shard, fixture.model);
+        delete(
+                new Delete(
+                        fixture.rows.nextStamp(),
+                        new SeriesPredicate.SeriesIs(series(0)),
+                        2_900,
+                        2_920));
+        try (ShardView view = fixture.shard.view()) {
+            ShardReads.assertSameInEachOrder(
+                    view,
+                    new ShardView.Scan(new SeriesPredicate.Every(), all, 50, 3_000, seed % 2 == 0));
+        }
     }
 
     private void delete(Delete delete) throws IOException {
@@ -246,7 +257,35 @@ class OptionalFieldsTest {
         assertThat(offered(RowSink.Edge.LAST)).hasSize(4).containsOnly("summary");
     }
 
+    @Test
+    void manyShortBlocksThatOverlapAreTakenByTheirStatisticsUnlessTheRangeCutsThem()
+            throws IOException {
+        open(1, 25);
+        List<String> fields = IntStream.range(0, 40).mapToObj(field -> "f" + field).toList();
+        Rows.Builder rows = Rows.builder();
+        for (int time = 0; time < 200; time++) {
+            rows.add(
+                    series(0),
+                    time,
+                    fixture.rows.nextStamp(),
+                    Map.of(fields.get(time % 40), value(1)));
+        }
+        fixture.store(rows.build());
+        fixture.shard.compactFully();
+
+        assertThat(offered(RowSink.Edge.NONE, fields, 199)).hasSize(40).containsOnly("summary");
+        assertThat(offered(RowSink.Edge.NONE, fields, 196))
+                .contains("rows")
+                .filteredOn("summary"::equals)
+                .hasSize(37);
+    }
+
     private List<String> offered(RowSink.Edge wanted) throws IOException {
+        return offered(wanted, FIELDS, 400);
+    }
+
+    private List<String> offered(RowSink.Edge wanted, List<String> fields, long last)
+            throws IOException {
         List<String> offered = new ArrayList<>();
         RowSink sink =
                 new RowSink() {
@@ -271,7 +310,7 @@ class OptionalFieldsTest {
                     }
                 };
         try (ShardView view = fixture.shard.view()) {
-            view.parts(new ShardView.Scan(new SeriesPredicate.Every(), FIELDS, 0, 400, true), 1)
+            view.parts(new ShardView.Scan(new SeriesPredicate.Every(), fields, 0, last, true), 1)
                     .forEach(part -> part.read(sink));
         }
         return offered;

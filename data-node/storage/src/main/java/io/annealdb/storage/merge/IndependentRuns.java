@@ -20,6 +20,15 @@ public final class IndependentRuns {
     private static final int START_ROWS = 8;
 
     /**
+     * Where runs have times of their own a merged row has one value, and costs so many times more
+     * for it.
+     */
+    private static final int UNALIGNED_COST = 32;
+
+    /** Of fewer short runs the merge is cheap enough. */
+    private static final int OFFERED_RUNS_MIN = 16;
+
+    /**
      * @param overlapsOthers whether other parts have rows in its time
      */
     public record Part(List<Run> runs, boolean overlapsOthers) {}
@@ -32,8 +41,11 @@ public final class IndependentRuns {
      *
      * @param runs are sorted here; the parts are views of them
      * @param inOrder whether the values of each lane have to come in order of time
+     * @param shortcut unless they have, is offered runs that are too short for a part of their own;
+     *     those that it takes are in no part
      */
-    public static List<Part> split(List<Run> runs, int lanes, boolean inOrder) {
+    public static List<Part> split(
+            List<Run> runs, int lanes, boolean inOrder, SeriesMerge.Shortcut shortcut) {
         if (follow(runs)) {
             return List.of(new Part(runs, false));
         }
@@ -43,16 +55,34 @@ public final class IndependentRuns {
         for (int from = 0, to; from < runs.size(); from = to) {
             to = endOfOverlap(runs, from);
             List<Run> overlapping = runs.subList(from, to);
-            if (isWorthIt(overlapping, lanes)
+            boolean apart = isWorthIt(overlapping, lanes);
+            boolean offered = !inOrder && overlapping.size() >= OFFERED_RUNS_MIN;
+            if ((apart || offered)
                     && (!inOrder && haveOneSource(overlapping)
                             || followInEachLane(overlapping, lanes))) {
                 parts.add(new Part(runs.subList(taken, from), false));
-                Lists.partition(overlapping, 1).forEach(run -> parts.add(new Part(run, true)));
+                if (apart) {
+                    Lists.partition(overlapping, 1).forEach(run -> parts.add(new Part(run, true)));
+                } else {
+                    parts.add(new Part(notTaken(overlapping, shortcut), true));
+                }
                 taken = to;
             }
         }
         parts.add(new Part(runs.subList(taken, runs.size()), false));
         return parts;
+    }
+
+    /** Moves them to the beginning of the list, and gives that. */
+    private static List<Run> notTaken(List<Run> runs, SeriesMerge.Shortcut shortcut) {
+        int left = 0;
+        for (int i = 0; i < runs.size(); i++) {
+            Run run = runs.set(i, null);
+            if (!shortcut.takes(run)) {
+                runs.set(left++, run);
+            }
+        }
+        return runs.subList(0, left);
     }
 
     private static boolean follow(List<Run> runs) {
@@ -74,7 +104,22 @@ public final class IndependentRuns {
     }
 
     private static boolean isWorthIt(List<Run> runs, int lanes) {
-        return runs.size() > 1 && Each.sum(runs, Run::rows) / runs.size() >= START_ROWS + lanes / 2;
+        if (runs.size() < 2) {
+            return false;
+        }
+        int laneRows = areUnaligned(runs) ? lanes / (2 * UNALIGNED_COST) : lanes / 2;
+        return Each.sum(runs, Run::rows) / runs.size() >= START_ROWS + laneRows;
+    }
+
+    /**
+     * Whether many runs nearly all begin at another time, as where each field is written by itself.
+     */
+    private static boolean areUnaligned(List<Run> runs) {
+        int beginnings = 1;
+        for (int i = 1; i < runs.size(); i++) {
+            beginnings += runs.get(i).minTime() > runs.get(i - 1).minTime() ? 1 : 0;
+        }
+        return beginnings > Math.max(UNALIGNED_COST, runs.size() / 2);
     }
 
     private static boolean haveOneSource(List<Run> runs) {

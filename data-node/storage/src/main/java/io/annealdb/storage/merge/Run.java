@@ -105,6 +105,13 @@ public abstract class Run {
         return false;
     }
 
+    /**
+     * Whether all its rows are in a range, each at a time of its own, and no delete speaks of them.
+     */
+    public final boolean isWhole(long from, long to, List<Delete> deletes) {
+        return unique && from <= minTime && maxTime <= to && !isTouchedBy(deletes);
+    }
+
     /** How many rows there are; known without loading them. */
     public abstract int rows();
 

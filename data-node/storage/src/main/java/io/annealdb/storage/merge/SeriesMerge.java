@@ -249,7 +249,9 @@ public final class SeriesMerge {
                 nextPending < pending.size()
                         ? Math.min(waiting.leastKey(), pending.get(nextPending).firstKey(ascending))
                         : waiting.leastKey();
-        if (active.size() == 1 && key < bound && first.unique && !first.isTouchedBy(deletes)) {
+        boolean alone =
+                active.size() == 1 && first.at + 1 < first.size && first.keys[first.at + 1] < bound;
+        if (alone && first.unique && !first.isTouchedBy(deletes)) {
             copy(first, first.lowerBound(first.at, bound));
         } else {
             mergeRow(key);

@@ -128,7 +128,14 @@ final class SinkReader {
             return;
         }
         boolean inOrder = order == RowSink.Order.FIELDS;
-        List<IndependentRuns.Part> parts = IndependentRuns.split(runs, lanes.lanes.length, inOrder);
+        List<IndependentRuns.Part> parts =
+                IndependentRuns.split(
+                        runs,
+                        lanes.lanes.length,
+                        inOrder,
+                        run ->
+                                run.isWhole(wanted.from(), wanted.to(), deletes)
+                                        && summaries.takes(run));
         for (IndependentRuns.Part part : wanted.ascending() ? parts : Lists.reverse(parts)) {
             // Statistics would round a sum of floats otherwise than merged rows do.
             boolean needsRows = inOrder && part.overlapsOthers();

@@ -1,9 +1,7 @@
 package io.annealdb.storage.merge;
 
-import com.google.common.collect.Iterables;
-import io.annealdb.points.Each;
 import io.annealdb.points.Shape;
-import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -21,8 +19,11 @@ public final class LaneUnions {
     /** With more, no other series is likely to have just these. */
     private static final int SHAPES_MAX = 8;
 
-    /** Shared lanes are at most so many times the columns of a series: they shorten its pieces. */
-    private static final int SHARED_RATIO = 8;
+    /**
+     * More lanes are shared only with a series that has half of them: they shorten its pieces, and
+     * a file's blocks are cut by what a piece shows.
+     */
+    private static final int SHARED_LANES_MAX = 512;
 
     private static final int KNOWN_MAX = 1_024;
 
@@ -59,14 +60,31 @@ public final class LaneUnions {
     }
 
     private Shape.Column[] shared(Collection<Shape> shapes) {
-        if (shared.length == 0 || shared.length > SHARED_RATIO * Each.sum(shapes, Shape::size)) {
-            shared = Lane.union(shapes);
-        } else if (!Iterables.all(
-                shapes, shape -> columns.of(shared, shape).size() == shape.size())) {
-            List<Shape> all = new ArrayList<>(shapes);
-            all.add(Shape.of(shared));
-            shared = Lane.union(all);
+        if (!sharedLanesServe(shapes)) {
+            Shape.Column[] own = Lane.union(shapes);
+            boolean grows = shared.length > 0 && mayShare(shared.length, own.length);
+            Shape.Column[] both =
+                    grows ? Lane.union(List.of(Shape.of(own), Shape.of(shared))) : own;
+            shared = mayShare(both.length, own.length) ? both : own;
         }
         return shared;
+    }
+
+    private boolean sharedLanesServe(Collection<Shape> shapes) {
+        BitSet own = new BitSet();
+        for (Shape shape : shapes) {
+            Feed feed = columns.of(shared, shape);
+            if (feed.size() < shape.size()) {
+                return false;
+            }
+            for (int place = 0; place < feed.size(); place++) {
+                own.set(feed.lane(place));
+            }
+        }
+        return mayShare(shared.length, own.cardinality());
+    }
+
+    private static boolean mayShare(int lanes, int own) {
+        return lanes <= Math.max(SHARED_LANES_MAX, 2L * own);
     }
 }

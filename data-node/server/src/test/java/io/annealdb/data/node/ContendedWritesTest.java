@@ -12,10 +12,12 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Instances of an application that have no tag of their own, and write whole seconds. */
+@Tag("long")
 class ContendedWritesTest {
     private static final int WRITERS = 18;
     private static final int ROUNDS = 6;

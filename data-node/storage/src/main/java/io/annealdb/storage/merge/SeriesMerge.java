@@ -39,34 +39,15 @@ public final class SeriesMerge {
 
     private static final int PAUSE_STEPS = 32;
 
-    /**
-     * With so many open runs for each value of a row, a heap finds the next row faster than a look
-     * at each.
-     */
-    private static final int HEAP_RUNS_PER_VALUE = 16;
-
-    /** Fewer open runs are never worth a heap. */
-    private static final int HEAP_RUNS_MIN = 32;
-
     private final MergedRows out;
     private final List<Run> pending = new ArrayList<>();
     private int nextPending;
-    private final List<Run> active = new ArrayList<>();
+    private final OpenRuns open = new OpenRuns();
+    private final List<Run> active = open.active();
+    private final RowMerge rowMerge;
 
-    /** While {@link #byHeap}, the open runs are here between two rows, and none is active. */
-    private final RunHeap waiting = new RunHeap();
-
-    private boolean byHeap;
     private InterleavedRuns interleaved; // null until runs overlap
     private int pause; // steps until that is tried again
-
-    /** How many runs were active when the next was found out; 0 after one was added. */
-    private int examined;
-
-    private final SparseRun.ValueSink challenger = this::challenge;
-
-    /** Of the row that competes. */
-    private int rowStamp;
 
     private boolean needsStamps;
     private List<Delete> deletes = List.of();
@@ -80,6 +61,7 @@ public final class SeriesMerge {
 
     public SeriesMerge(MergedRows out) {
         this.out = out;
+        this.rowMerge = new RowMerge(out, active);
     }
 
     /**
@@ -135,9 +117,8 @@ public final class SeriesMerge {
         }
         order();
         nextPending = 0;
-        active.clear();
-        waiting.clear();
-        byHeap = false;
+        open.clear();
+        rowMerge.start(deletes, ascending, withStamps);
         out.start(lanes);
     }
 
@@ -179,21 +160,17 @@ public final class SeriesMerge {
         long enough = Math.min(out.rowsMax, rowsMax);
         while (out.size < enough
                 && out.textBytes < MergedRows.TEXT_BYTES_MAX
-                && (hasOpenRuns() || activateNext())) {
-            long key = activateBefore(smallestKey());
-            if (!waiting.isEmpty()) {
+                && (!open.isEmpty() || activateNext())) {
+            long key = activateBefore(open.leastKey());
+            if (open.areWaiting()) {
                 advanceByHeap(key);
             } else if (!active.isEmpty()) {
                 advance(key, (int) enough - out.size);
             }
         }
         out.finish();
-        chooseWay();
+        open.arrangeAfter(out);
         return out.size > 0;
-    }
-
-    private boolean hasOpenRuns() {
-        return !active.isEmpty() || !waiting.isEmpty();
     }
 
     /**
@@ -207,56 +184,26 @@ public final class SeriesMerge {
         while (nextPending < pending.size()
                 && pending.get(nextPending).firstKey(ascending) <= smallest) {
             activateNext();
-            if (byHeap) {
-                smallest = waiting.leastKey();
-            } else if (!active.isEmpty()) {
-                Run newest = active.getLast();
-                smallest = Math.min(smallest, newest.keys[newest.at]);
-            }
+            smallest = open.leastKeyAfterAdd(smallest);
         }
         return smallest;
     }
 
-    /** The next piece is likely to be as sparse as this one. */
-    private void chooseWay() {
-        int open = active.size() + waiting.size();
-        byHeap =
-                open >= HEAP_RUNS_MIN
-                        && (long) open * out.size > (long) HEAP_RUNS_PER_VALUE * out.values();
-        if (byHeap) {
-            shelveActive();
-        }
-        while (!byHeap && !waiting.isEmpty()) {
-            active.add(waiting.poll());
-            examined = 0;
-        }
-    }
-
-    private void shelveActive() {
-        for (int i = 0; i < active.size(); i++) {
-            waiting.add(active.get(i));
-        }
-        active.clear();
-    }
-
     /** As {@link #advance}, with a look at those runs alone that have a row at the key. */
     private void advanceByHeap(long key) {
-        while (!waiting.isEmpty() && waiting.leastKey() == key) {
-            active.add(waiting.poll());
+        long bound = open.activateLeast();
+        if (nextPending < pending.size()) {
+            bound = Math.min(bound, pending.get(nextPending).firstKey(ascending));
         }
         Run first = active.getFirst();
-        long bound =
-                nextPending < pending.size()
-                        ? Math.min(waiting.leastKey(), pending.get(nextPending).firstKey(ascending))
-                        : waiting.leastKey();
         boolean alone =
                 active.size() == 1 && first.at + 1 < first.size && first.keys[first.at + 1] < bound;
         if (alone && first.unique && !first.isTouchedBy(deletes)) {
             copy(first, first.lowerBound(first.at, bound));
         } else {
-            mergeRow(key);
+            rowMerge.merge(key);
         }
-        shelveActive();
+        open.shelve();
     }
 
     /**
@@ -287,7 +234,7 @@ public final class SeriesMerge {
         if (alone && first.unique && !first.isTouchedBy(deletes)) {
             copy(first, bounded ? first.lowerBound(first.at, bound) : first.size);
         } else {
-            mergeRow(key);
+            rowMerge.merge(key);
         }
     }
 
@@ -297,8 +244,7 @@ public final class SeriesMerge {
             pause--;
             return false;
         }
-        if (examined != active.size()) {
-            examined = active.size();
+        if (open.takeChange()) {
             needsStamps =
                     Iterables.any(
                             active,
@@ -307,7 +253,7 @@ public final class SeriesMerge {
             interleaved.examine();
         }
         pause = PAUSE_STEPS;
-        if (needsStamps || interleaved.mayCompete() && mayConflict(key)) {
+        if (needsStamps || interleaved.mayCompete() && rowMerge.mayConflict(key)) {
             return false;
         }
         long lastKey =
@@ -328,7 +274,7 @@ public final class SeriesMerge {
      * @return null if {@link #next} is to be asked: rows must be merged, or nothing is left
      */
     public Run nextAlone(boolean withTexts) {
-        if (withStamps || hasOpenRuns()) {
+        if (withStamps || !open.isEmpty()) {
             return null;
         }
         while (nextPending < pending.size()) {
@@ -364,11 +310,8 @@ public final class SeriesMerge {
         pending.set(nextPending++, null);
         run.skipped = skipped;
         run.open(ascending, from, to);
-        if (run.at < run.size && byHeap) {
-            waiting.add(run);
-        } else if (run.at < run.size) {
-            active.add(run);
-            examined = 0;
+        if (run.at < run.size) {
+            open.add(run);
         }
         return true;
     }
@@ -379,28 +322,20 @@ public final class SeriesMerge {
             return false;
         }
         Run run = pending.get(nextPending);
-        return from <= run.minTime()
-                && run.maxTime() <= to
-                && meetsNone(run)
-                && (!hasOpenRuns() || run.lastKey(ascending) < smallestKey());
+        return run.isWhole(from, to, deletes)
+                && endsBeforeNext(run)
+                && (open.isEmpty() || run.lastKey(ascending) < open.leastKey());
     }
 
     /** Whether the next run shares its times with no other, and no delete speaks of them. */
     private boolean meetsNone(Run run) {
-        long lastKey = run.lastKey(ascending);
-        return run.unique
-                && (nextPending + 1 == pending.size()
-                        || pending.get(nextPending + 1).firstKey(ascending) > lastKey)
-                && !run.isTouchedBy(deletes);
+        return run.unique && endsBeforeNext(run) && !run.isTouchedBy(deletes);
     }
 
-    private long smallestKey() {
-        long key = waiting.leastKey();
-        for (int i = 0; i < active.size(); i++) {
-            Run run = active.get(i);
-            key = Math.min(key, run.keys[run.at]);
-        }
-        return key;
+    /** Of the next run: whether the one after it begins later than it ends. */
+    private boolean endsBeforeNext(Run run) {
+        return nextPending + 1 == pending.size()
+                || pending.get(nextPending + 1).firstKey(ascending) > run.lastKey(ascending);
     }
 
     private void copy(Run run, int until) {
@@ -465,109 +400,5 @@ public final class SeriesMerge {
                 target[out.size + i] = out.addText(texts[(int) source[run.at + i]]);
             }
         }
-    }
-
-    /** One row out of all that stands at a key; none if deletes hide everything there. */
-    private void mergeRow(long key) {
-        out.reserve(1);
-        int row = out.size;
-        long time = ascending ? key : ~key;
-        boolean any = false;
-        boolean byStamps = withStamps || mayConflict(key);
-        for (int i = active.size() - 1; i >= 0; i--) {
-            Run run = active.get(i);
-            while (run.at < run.size && run.keys[run.at] == key) {
-                any |= compete(run, time, byStamps || run.isTouchedBy(deletes));
-                run.at++;
-            }
-            if (run.at == run.size) {
-                active.remove(i);
-            }
-        }
-        if (any) {
-            out.times[row] = time;
-            out.size++;
-        }
-    }
-
-    /** Whether a lane may have two values at a key. */
-    private boolean mayConflict(long key) {
-        Object source = null;
-        for (int i = 0; i < active.size(); i++) {
-            Run run = active.get(i);
-            if (run.keys[run.at] == key) {
-                if (!run.unique || source != null && source != run.source()) {
-                    return true;
-                }
-                source = run.source();
-            }
-        }
-        return false;
-    }
-
-    private boolean compete(Run run, long time, boolean byStamps) {
-        rowStamp = 0;
-        if (byStamps) {
-            run.openStamps();
-            int number = run.stamps[run.at];
-            long hlc = run.stampTable.hlc(number);
-            long rest = run.stampTable.rest(number);
-            if (hidden(time, hlc, rest)) {
-                return false;
-            }
-            rowStamp = out.stamps.add(hlc, rest);
-        }
-        if (run instanceof SparseRun sparse) {
-            sparse.read(run.nextRow(), challenger);
-            return true;
-        }
-        for (int place = 0; place < run.feed.size(); place++) {
-            long value = run.bits[place][run.at];
-            byte[][] texts = run.texts[place];
-            challenge(run.feed.lane(place), value, texts == null ? null : texts[(int) value]);
-        }
-        return !run.feed.isEmpty();
-    }
-
-    private boolean hidden(long time, long hlc, long rest) {
-        for (int i = 0; i < deletes.size(); i++) {
-            Delete delete = deletes.get(i);
-            if (delete.minTime() <= time
-                    && time <= delete.maxTime()
-                    && StampTable.compare(
-                                    hlc,
-                                    rest,
-                                    delete.stamp().hlc(),
-                                    StampTable.rest(delete.stamp()))
-                            < 0) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    /** Offers a value of the row that competes to the row that is being merged. */
-    private void challenge(int lane, long value, byte[] text) {
-        int row = out.size;
-        int holder = out.stampOf[lane][row];
-        if (holder == MergedRows.ABSENT) {
-            out.addValues(lane, 1);
-        } else {
-            int order = out.stamps.compare(rowStamp, out.stamps, holder);
-            if (order < 0) {
-                return;
-            }
-            if (order == 0 && !beats(text, value, out.bits[lane][row])) {
-                return;
-            }
-        }
-        out.stampOf[lane][row] = rowStamp;
-        out.bits[lane][row] = text == null ? value : out.addText(text);
-    }
-
-    private boolean beats(byte[] text, long value, long holder) {
-        return text == null
-                ? Winner.bitsBeat(value, holder)
-                : Winner.textBeats(text, out.text(holder));
     }
 }

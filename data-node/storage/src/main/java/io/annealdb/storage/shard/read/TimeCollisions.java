@@ -65,13 +65,19 @@ final class TimeCollisions {
     private boolean hasManyPairs() {
         long left = (long) PAIRS_PER_BLOCK_MAX * blocks.size();
         for (int i = 0; i < blocks.size() && left >= 0; i++) {
-            for (int j = i + 1;
-                    j < blocks.size() && blocks.get(j).minTime() <= blocks.get(i).maxTime();
-                    j++) {
-                left--;
-            }
+            left -= endOfOverlaps(i) - i - 1;
         }
         return left < 0;
+    }
+
+    /** After the last block that begins before the given one ends. */
+    private int endOfOverlaps(int block) {
+        long last = blocks.get(block).maxTime();
+        int end = block + 1;
+        while (end < blocks.size() && blocks.get(end).minTime() <= last) {
+            end++;
+        }
+        return end;
     }
 
     /** Where blocks of two files overlap; reads none. */
@@ -100,9 +106,7 @@ final class TimeCollisions {
         RangeSet<Long> found = TreeRangeSet.create();
         for (int i = 0; i < blocks.size(); i++) {
             Block one = blocks.get(i);
-            for (int j = i + 1;
-                    j < blocks.size() && blocks.get(j).minTime() <= one.maxTime();
-                    j++) {
+            for (int j = i + 1, end = endOfOverlaps(i); j < end; j++) {
                 Block other = blocks.get(j);
                 long from = other.minTime();
                 long to = Math.min(one.maxTime(), other.maxTime());

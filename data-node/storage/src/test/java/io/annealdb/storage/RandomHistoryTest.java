@@ -33,11 +33,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Whatever happens to a shard, it holds what the model holds. */
 class RandomHistoryTest {
     static LongStream fewSeeds() {
-        return LongStream.range(0, 50);
+        return LongStream.range(0, 25);
     }
 
     static LongStream moreSeeds() {
-        return LongStream.range(50, 105);
+        return LongStream.range(25, 105);
     }
 
     static LongStream manySeeds() {

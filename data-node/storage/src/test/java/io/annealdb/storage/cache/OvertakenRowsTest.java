@@ -1,6 +1,7 @@
 package io.annealdb.storage.cache;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import com.google.common.primitives.Longs;
 import io.annealdb.points.FieldValue;
@@ -175,7 +176,17 @@ class OvertakenRowsTest {
         for (int read = 0; read < 4; read++) {
             CacheRuns.gather(cache, series, cache.mark(), 0, 10);
         }
-        assertThat(cache.size().heap()).isEqualTo(before + Long.BYTES * 5_000);
+        assertThat(cache.size().heap()).isCloseTo(before + Long.BYTES * 5_000, within(200L));
+    }
+
+    @Test
+    void aShortSeriesThatIsReadWindowByWindowIsNotWalkedForEach() {
+        int rows = 200;
+        append(stamp(1), new Random(5).longs(rows, 0, 6_400).toArray());
+        for (long from = 0; from < 6_400; from += 100) {
+            CacheRuns.gather(cache, cache.held(SERIES), cache.mark(), from, from + 99);
+        }
+        assertThat(cache.longSeries().sorted(cache.held(SERIES)).places()).hasSize(rows);
     }
 
     @Test

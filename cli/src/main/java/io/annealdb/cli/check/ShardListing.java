@@ -8,6 +8,7 @@ import io.annealdb.points.codec.DeleteCodec;
 import io.annealdb.proto.HopProgress;
 import io.annealdb.proto.HopReportProto;
 import io.annealdb.proto.SeriesPoints;
+import io.annealdb.repair.hop.PayloadMeter;
 import io.annealdb.repair.owner.OwnerRoot;
 import io.annealdb.repair.preview.DeleteKnowledge;
 import io.annealdb.repair.preview.DifferingPoints;
@@ -20,7 +21,7 @@ import java.util.Optional;
 /** What the dry runs over one shard have listed, and what each of them took. */
 public final class ShardListing {
     /** More points of a shard than that are not listed: eight bytes each, and a question later. */
-    public static final long POINTS_MAX = 1_000_000;
+    public static final long POINTS_MAX = PayloadMeter.POINTS_MAX;
 
     private final long pointsMax;
     private final DifferingPoints points;

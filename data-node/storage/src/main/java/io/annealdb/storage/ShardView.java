@@ -77,8 +77,12 @@ public interface ShardView extends ShardContent, Closeable {
      */
     Optional<StampSums> stampSums(StampSums.Scope scope, Predicate<Stamp> marks);
 
-    /** The series of a cell, sorted by key; much cheaper than their sums. */
-    List<SeriesCount> seriesCounts(int window, int bucket);
+    /**
+     * The series of a bucket in some windows, sorted by key; much cheaper than their sums.
+     *
+     * @param lastWindow included
+     */
+    List<SeriesCount> seriesCounts(int firstWindow, int lastWindow, int bucket);
 
     /**
      * Sums by subcell; empty if the shard is small, or they are not at hand.

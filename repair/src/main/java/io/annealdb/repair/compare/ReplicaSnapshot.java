@@ -56,8 +56,12 @@ public interface ReplicaSnapshot extends Closeable {
      */
     Optional<StampSums> stampSums(StampSums.Scope scope, Predicate<Stamp> marks) throws IOException;
 
-    /** The series of a cell, sorted by key; much cheaper than their sums. */
-    List<SeriesCount> seriesCounts(int window, int bucket) throws IOException;
+    /**
+     * The series of a bucket in some windows, sorted by key; much cheaper than their sums.
+     *
+     * @param lastWindow included
+     */
+    List<SeriesCount> seriesCounts(int firstWindow, int lastWindow, int bucket) throws IOException;
 
     /**
      * Sums by subcell, of a shard with very many series; empty if they are not at hand.

@@ -31,6 +31,8 @@ final class ContentExchange {
     private final HopMeter meter;
     private final int salt;
     private final Findings findings;
+    private final boolean exact;
+    private final LeafReader reader;
     private final CellBatches batches;
     private final SumsAhead ahead;
 
@@ -56,12 +58,21 @@ final class ContentExchange {
         this.meter = meter;
         this.salt = salt;
         this.findings = findings;
-        LeafReader reader = new LeafReader(snapshot, grid, hash, findings, theirsOnly);
+        this.exact = exact;
+        this.reader = new LeafReader(snapshot, grid, hash, findings, theirsOnly);
         this.batches = new CellBatches(reader, talk, meter, findings, exact, ownOnly, salt);
         this.ahead = new SumsAhead(talk, batches, salt);
     }
 
-    void run(Answer.ContentDiffers sums, CellSet among, SliceExchange.Thresholds slicing)
+    /**
+     * @param orderedPointsMax so many points are sent in the order of cells, as a preview plays
+     *     them
+     */
+    void run(
+            Answer.ContentDiffers sums,
+            CellSet among,
+            SliceExchange.Thresholds slicing,
+            long orderedPointsMax)
             throws IOException {
         List<DifferingCell> differing =
                 Each.filter(
@@ -75,7 +86,14 @@ final class ContentExchange {
                 Each.filter(
                         differing,
                         each -> subcells.reaches(each.cell().window(), each.cell().bucket()));
-        batches.expectInAll(Each.sum(differing, ContentExchange::expected));
+        long expected = Each.sum(differing, ContentExchange::expected);
+        Gaps gaps = new Gaps(snapshot, differing);
+        // What a dry run finds has no order.
+        if (exact || gaps.haveMorePointsThan(orderedPointsMax, meter)) {
+            expected = gaps.report(reader, findings, meter, expected);
+            differing = Each.filter(differing, each -> !gaps.contain(each.cell()));
+        }
+        batches.expectInAll(expected);
         for (int window = 0; window < GridGeometry.WINDOWS; window++) {
             addWindow(window, differing, subcells, slicing);
         }
@@ -144,7 +162,7 @@ final class ContentExchange {
     }
 
     private void addMissing(Cell cell) throws IOException {
-        List<SeriesCount> all = snapshot.seriesCounts(cell.window(), cell.bucket());
+        List<SeriesCount> all = snapshot.seriesCounts(cell.window(), cell.window(), cell.bucket());
         batches.beginCell(
                 all.size(),
                 findings.takesCounts() ? 0 : Each.sum(all, SeriesCount::values),
@@ -173,7 +191,7 @@ final class ContentExchange {
         return Math.max(0, -cell.moreThere());
     }
 
-    /** Cells in which this node has something that the successor may lack. */
+    /** Cells in which this node has something that the successor may be missing. */
     private List<DifferingCell> differingCells(Answer.ContentDiffers sums) throws IOException {
         DigestGrid grid = snapshot.digest();
         long windows = 0;

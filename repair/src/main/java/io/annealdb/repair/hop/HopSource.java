@@ -60,6 +60,7 @@ public final class HopSource {
     private final ItemHash hash;
     private final int salt;
     private final SliceExchange.Thresholds slicing;
+    private final long orderedPointsMax;
     private SettledCells successorsSettled = SettledCells.NONE; // until it has told
     private ReplicaHealth successorsHealth = ReplicaHealth.UNKNOWN; // as of a dry run
     private boolean contentDiffers; // the same
@@ -76,7 +77,15 @@ public final class HopSource {
             Throttle throttle,
             InstantSource clock,
             HopMonitor progress) {
-        this(hop, own, successor, throttle, clock, progress, SliceExchange.Thresholds.DEFAULT);
+        this(
+                hop,
+                own,
+                successor,
+                throttle,
+                clock,
+                progress,
+                SliceExchange.Thresholds.DEFAULT,
+                PayloadMeter.POINTS_MAX);
     }
 
     HopSource(
@@ -86,8 +95,10 @@ public final class HopSource {
             Throttle throttle,
             InstantSource clock,
             HopMonitor progress,
-            SliceExchange.Thresholds slicing) {
+            SliceExchange.Thresholds slicing,
+            long orderedPointsMax) {
         this.slicing = slicing;
+        this.orderedPointsMax = orderedPointsMax;
         this.own = own;
         this.successor = successor;
         this.throttle = throttle;
@@ -312,7 +323,11 @@ public final class HopSource {
                         salt,
                         ownOnly,
                         theirsOnly)
-                .run(sums, cells, slicing(sums, ownOnly.isEmpty() && theirsOnly.isEmpty()));
+                .run(
+                        sums,
+                        cells,
+                        slicing(sums, ownOnly.isEmpty() && theirsOnly.isEmpty()),
+                        orderedPointsMax);
     }
 
     /**

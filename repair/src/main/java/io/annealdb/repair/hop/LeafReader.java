@@ -120,7 +120,8 @@ final class LeafReader {
         }
     }
 
-    private void pages(SeriesKey series, long first, long last, Pages to) throws IOException {
+    /** From one time to another, both included, whatever their windows and slices. */
+    void pages(SeriesKey series, long first, long last, Pages to) throws IOException {
         for (long from = first; from <= last; ) {
             Rows rows = snapshot.versions(series, from, last, PAGE_ROWS, PAGE_TEXT_BYTES);
             if (rows.isEmpty()) {

@@ -29,6 +29,9 @@ import java.util.function.Predicate;
  * and sends them nowhere.
  */
 public final class PayloadMeter {
+    /** Of a shard. A hop that sends more may do so in another order than {@link #add} describes. */
+    public static final long POINTS_MAX = 1_000_000;
+
     private static final Hop SOMEWHERE = new Hop(new NodeId(1), new NodeId(2));
     private static final InstantSource NO_TIME = InstantSource.fixed(Instant.EPOCH);
 

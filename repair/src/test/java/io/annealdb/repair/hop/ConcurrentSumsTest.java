@@ -118,7 +118,8 @@ class ConcurrentSumsTest {
                                 Throttle.NONE,
                                 InstantSource.fixed(Instant.EPOCH),
                                 HopMonitor.SILENT,
-                                slicing)
+                                slicing,
+                                PayloadMeter.POINTS_MAX)
                         .run();
         assertThat(underWay).as("a question is left under way").isFalse();
         assertThat(report.metadataBytes()).isEqualTo(successor.messageBytes);

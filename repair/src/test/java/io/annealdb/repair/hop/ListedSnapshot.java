@@ -119,10 +119,13 @@ abstract class ListedSnapshot implements ReplicaSnapshot {
     }
 
     @Override
-    public List<SeriesCount> seriesCounts(int window, int bucket) {
-        return series(window, bucket).keySet().stream()
+    public List<SeriesCount> seriesCounts(int firstWindow, int lastWindow, int bucket) {
+        return IntStream.rangeClosed(firstWindow, lastWindow)
+                .boxed()
+                .flatMap(window -> series(window, bucket).keySet().stream())
+                .distinct()
                 .sorted()
-                .map(key -> leaf(key, grid.windowStart(window), grid.windowLast(window)))
+                .map(key -> leaf(key, grid.windowStart(firstWindow), grid.windowLast(lastWindow)))
                 .map(leaf ->
                         new SeriesCount(
                                 leaf.series(),

@@ -27,6 +27,7 @@ import io.annealdb.repair.compare.ReplicaHealth;
 import io.annealdb.repair.compare.ShardReplica;
 import io.annealdb.repair.message.Cell;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -342,8 +343,12 @@ public final class ModelReplica implements ShardReplica {
             record Row(long time, Stamp stamp) {}
             Map<Row, List<Place>> rows =
                     new TreeMap<>(Comparator.comparing(Row::time).thenComparing(Row::stamp));
-            NavigableMap<Place, Held> leaf =
-                    leaves.getOrDefault(new Name(series, GRID.window(first)), new TreeMap<>());
+            NavigableMap<Place, Held> leaf = new TreeMap<>();
+            for (int window = GRID.window(first); window <= GRID.window(last); window++) {
+                leaf.putAll(
+                        leaves.getOrDefault(
+                                new Name(series, window), Collections.emptyNavigableMap()));
+            }
             leaf.forEach((place, held) -> {
                 if (first <= place.time && place.time <= last) {
                     rows.computeIfAbsent(new Row(place.time, held.stamp), r -> new ArrayList<>())

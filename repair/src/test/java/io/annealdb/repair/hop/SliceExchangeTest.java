@@ -52,7 +52,8 @@ class SliceExchangeTest {
                 Throttle.NONE,
                 InstantSource.fixed(Instant.EPOCH),
                 HopMonitor.SILENT,
-                slicing);
+                slicing,
+                PayloadMeter.POINTS_MAX);
     }
 
     /**

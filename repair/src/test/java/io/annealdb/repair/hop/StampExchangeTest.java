@@ -73,7 +73,8 @@ class StampExchangeTest {
                 Throttle.NONE,
                 InstantSource.fixed(Instant.EPOCH),
                 HopMonitor.SILENT,
-                way);
+                way,
+                PayloadMeter.POINTS_MAX);
     }
 
     private long pointsSent(ModelReplica from, ModelReplica to) throws IOException {

@@ -119,8 +119,8 @@ final class StorageReplica implements ShardReplica {
         }
 
         @Override
-        public List<SeriesCount> seriesCounts(int window, int bucket) {
-            return view.seriesCounts(window, bucket);
+        public List<SeriesCount> seriesCounts(int firstWindow, int lastWindow, int bucket) {
+            return view.seriesCounts(firstWindow, lastWindow, bucket);
         }
 
         @Override

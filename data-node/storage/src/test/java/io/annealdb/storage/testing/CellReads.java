@@ -64,10 +64,28 @@ final class CellReads {
                 assertThat(view.seriesSums(window, bucket, some).total())
                         .isEqualTo(total(slices, some));
                 assertStampsAddUp(view, window, bucket, some, total(slices, some));
-                assertThat(view.seriesCounts(window, bucket)).isEqualTo(counts(byCell.get(cell)));
+                assertCountsUpTo(view, byCell, cell, window);
+                assertCountsUpTo(view, byCell, cell, random.nextInt(window, GridGeometry.WINDOWS));
             }
             assertNarrowedCellsAddUp(view, cells, random);
         }
+    }
+
+    /** Of a cell, and those of its bucket that follow. */
+    private static void assertCountsUpTo(
+            ShardView view, Map<Integer, List<ModelShard.Place>> byCell, int cell, int lastWindow) {
+        List<ModelShard.Place> places = new ArrayList<>();
+        for (int each = cell;
+                each / GridGeometry.BUCKETS <= lastWindow;
+                each += GridGeometry.BUCKETS) {
+            places.addAll(byCell.getOrDefault(each, List.of()));
+        }
+        assertThat(
+                        view.seriesCounts(
+                                cell / GridGeometry.BUCKETS,
+                                lastWindow,
+                                cell % GridGeometry.BUCKETS))
+                .isEqualTo(counts(places));
     }
 
     /** Of each series of a cell, up to one of its values and from there on. */

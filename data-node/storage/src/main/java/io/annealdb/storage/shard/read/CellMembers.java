@@ -22,6 +22,9 @@ final class CellMembers {
     private record InTime(
             int window, SliceSet slices, RoaringBitmap series, RoaringBitmap[] buckets) {}
 
+    /** The series that may have a row from one time to another, both included. */
+    private record Between(long first, long last, RoaringBitmap series) {}
+
     private final SurvivingSeries surviving;
     private final GridGeometry geometry;
     private final SubcellSet narrowed;
@@ -31,6 +34,7 @@ final class CellMembers {
     private final RoaringBitmap sorted = new RoaringBitmap();
     private InTime whole; // of the whole cell that was asked for last; null before
     private InTime narrow; // the same of a narrowed one
+    private Between between; // the same of a range of time
 
     private CellMembers(
             SurvivingSeries surviving,
@@ -86,11 +90,28 @@ final class CellMembers {
         return RoaringBitmap.and(members.buckets[bucket], members.series);
     }
 
+    /** Of a bucket in a range of time, however its cells are narrowed. */
+    RoaringBitmap between(long first, long last, int bucket) {
+        if (between == null || between.first != first || between.last != last) {
+            between =
+                    new Between(
+                            first,
+                            last,
+                            surviving.snapshot().idsBetween(surviving.ids(), first, last));
+            sort(between.series);
+        }
+        return RoaringBitmap.and(buckets[bucket], between.series);
+    }
+
+    private void sort(RoaringBitmap series) {
+        sorter.sort(RoaringBitmap.andNot(series, sorted), buckets);
+        sorted.or(series);
+    }
+
     private InTime whole(int window, SliceSet slices) {
         if (whole == null || whole.window != window || !whole.slices.equals(slices)) {
             RoaringBitmap series = inTime(surviving.ids(), window, slices);
-            sorter.sort(RoaringBitmap.andNot(series, sorted), buckets);
-            sorted.or(series);
+            sort(series);
             whole = new InTime(window, slices, series, buckets);
         }
         return whole;

@@ -88,10 +88,11 @@ final class CellSeries {
                 .toList();
     }
 
-    List<SeriesCount> counts(int window, int bucket) {
-        return new SeriesCounter(
-                        snapshot, index, geometry.windowStart(window), geometry.windowLast(window))
-                .count(members.of(window, bucket, SliceSet.ALL));
+    List<SeriesCount> counts(int firstWindow, int lastWindow, int bucket) {
+        long first = geometry.windowStart(firstWindow);
+        long last = geometry.windowLast(lastWindow);
+        return new SeriesCounter(snapshot, index, first, last)
+                .count(members.between(first, last, bucket));
     }
 
     Optional<StampSums> byStamp(StampSums.Scope scope, Predicate<Stamp> marks) {

@@ -48,7 +48,12 @@ final class ComparedCells {
 
     /** For the cells of that window. */
     CellSeries in(int window) {
-        if ((windows >>> window & 1) == 0) {
+        return in(window, window);
+    }
+
+    /** For those of several; the last is included. */
+    CellSeries in(int firstWindow, int lastWindow) {
+        if ((bitsOf(firstWindow, lastWindow) & ~windows) != 0) {
             cover(ALL_WINDOWS);
         }
         if (cells == null) {
@@ -76,7 +81,10 @@ final class ComparedCells {
     }
 
     private long windowsOf(long first, long last) {
-        return ALL_WINDOWS << geometry.window(first)
-                & ALL_WINDOWS >>> GridGeometry.WINDOWS - 1 - geometry.window(last);
+        return bitsOf(geometry.window(first), geometry.window(last));
+    }
+
+    private static long bitsOf(int firstWindow, int lastWindow) {
+        return ALL_WINDOWS << firstWindow & ALL_WINDOWS >>> GridGeometry.WINDOWS - 1 - lastWindow;
     }
 }

@@ -478,8 +478,8 @@ public final class LocalView extends IndexedNames implements ShardView {
     }
 
     @Override
-    public List<SeriesCount> seriesCounts(int window, int bucket) {
-        return cells().in(window).counts(window, bucket);
+    public List<SeriesCount> seriesCounts(int firstWindow, int lastWindow, int bucket) {
+        return cells().in(firstWindow, lastWindow).counts(firstWindow, lastWindow, bucket);
     }
 
     private ComparedCells cells() {

@@ -8,7 +8,7 @@ import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.ShardContent;
 import io.annealdb.points.Stamp;
 import io.annealdb.points.digest.CellDigest;
-import io.annealdb.points.digest.SeriesCount;
+import io.annealdb.points.digest.SeriesPass;
 import io.annealdb.points.digest.SeriesSums;
 import io.annealdb.points.digest.SliceSet;
 import io.annealdb.points.digest.StampSums;
@@ -77,12 +77,8 @@ public interface ShardView extends ShardContent, Closeable {
      */
     Optional<StampSums> stampSums(StampSums.Scope scope, Predicate<Stamp> marks);
 
-    /**
-     * The series of a bucket in some windows, sorted by key; much cheaper than their sums.
-     *
-     * @param lastWindow included
-     */
-    List<SeriesCount> seriesCounts(int firstWindow, int lastWindow, int bucket);
+    /** Over all series of some cells, however these are narrowed. */
+    SeriesPass pass(SeriesPass.Scope scope);
 
     /**
      * Sums by subcell; empty if the shard is small, or they are not at hand.

@@ -6,7 +6,7 @@ import io.annealdb.points.SeriesKey;
 import io.annealdb.points.Stamp;
 import io.annealdb.points.digest.CellDigest;
 import io.annealdb.points.digest.DigestGrid;
-import io.annealdb.points.digest.SeriesCount;
+import io.annealdb.points.digest.SeriesPass;
 import io.annealdb.points.digest.SeriesSums;
 import io.annealdb.points.digest.SettledCells;
 import io.annealdb.points.digest.ShardRoot;
@@ -56,12 +56,8 @@ public interface ReplicaSnapshot extends Closeable {
      */
     Optional<StampSums> stampSums(StampSums.Scope scope, Predicate<Stamp> marks) throws IOException;
 
-    /**
-     * The series of a bucket in some windows, sorted by key; much cheaper than their sums.
-     *
-     * @param lastWindow included
-     */
-    List<SeriesCount> seriesCounts(int firstWindow, int lastWindow, int bucket) throws IOException;
+    /** Over all series of some cells, however these are narrowed. */
+    SeriesPass pass(SeriesPass.Scope scope) throws IOException;
 
     /**
      * Sums by subcell, of a shard with very many series; empty if they are not at hand.

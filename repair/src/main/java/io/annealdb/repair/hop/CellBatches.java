@@ -63,7 +63,7 @@ final class CellBatches {
         this.bySeries = new SeriesExchange(talk, meter, inOrder, exact, salt);
     }
 
-    /** About so many values will be sent; before the first cell. */
+    /** About so many values are still to be sent; before the first cell. */
     void expectInAll(long values) {
         expected = values;
         meter.expectValues(expected);

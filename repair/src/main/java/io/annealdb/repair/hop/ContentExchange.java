@@ -2,12 +2,13 @@ package io.annealdb.repair.hop;
 
 import io.annealdb.points.Delete;
 import io.annealdb.points.Each;
+import io.annealdb.points.SeriesKey;
 import io.annealdb.points.digest.CellDigest;
 import io.annealdb.points.digest.CellSet;
 import io.annealdb.points.digest.DigestGrid;
 import io.annealdb.points.digest.GridGeometry;
 import io.annealdb.points.digest.ItemHash;
-import io.annealdb.points.digest.SeriesCount;
+import io.annealdb.points.digest.SeriesPass;
 import io.annealdb.points.digest.SeriesSums;
 import io.annealdb.points.digest.SliceSet;
 import io.annealdb.points.digest.StampSums;
@@ -86,14 +87,14 @@ final class ContentExchange {
                 Each.filter(
                         differing,
                         each -> subcells.reaches(each.cell().window(), each.cell().bucket()));
-        long expected = Each.sum(differing, ContentExchange::expected);
-        Gaps gaps = new Gaps(snapshot, differing);
+        batches.expectInAll(Each.sum(differing, ContentExchange::expected));
+        Gaps gaps = new Gaps(snapshot, meter, differing);
         // What a dry run finds has no order.
-        if (exact || gaps.haveMorePointsThan(orderedPointsMax, meter)) {
-            expected = gaps.report(reader, findings, meter, expected);
-            differing = Each.filter(differing, each -> !gaps.contain(each.cell()));
+        if (exact || gaps.haveMorePointsThan(orderedPointsMax)) {
+            gaps.report(reader, findings);
+            differing = shared(differing);
+            batches.expectInAll(Each.sum(differing, ContentExchange::expected));
         }
-        batches.expectInAll(expected);
         for (int window = 0; window < GridGeometry.WINDOWS; window++) {
             addWindow(window, differing, subcells, slicing);
         }
@@ -114,8 +115,8 @@ final class ContentExchange {
         for (int at = 0; at < cells.size(); at++) {
             DifferingCell each = cells.get(at);
             meter.checkCancelled();
-            if (each.theirs().values() == 0) {
-                addMissing(each.cell());
+            if (each.isMissing()) {
+                addMissing(each);
             } else if (!addWrites(each, byStamp)) {
                 List<DifferingCell> left = shared(cells.subList(at, cells.size()));
                 ahead.beforeReading(left);
@@ -138,7 +139,7 @@ final class ContentExchange {
 
     /** Those in which the successor has values too. */
     private static List<DifferingCell> shared(List<DifferingCell> cells) {
-        return Each.filter(cells, each -> each.theirs().values() > 0);
+        return Each.filter(cells, each -> !each.isMissing());
     }
 
     /** Whether the cell has been compared by stamp. */
@@ -161,17 +162,15 @@ final class ContentExchange {
         batches.addSums(each.cell(), sums);
     }
 
-    private void addMissing(Cell cell) throws IOException {
-        List<SeriesCount> all = snapshot.seriesCounts(cell.window(), cell.window(), cell.bucket());
-        batches.beginCell(
-                all.size(),
-                findings.takesCounts() ? 0 : Each.sum(all, SeriesCount::values),
-                SliceSet.ALL);
-        if (findings.takesCounts()) {
-            all.forEach(findings::missing);
-        } else {
-            all.forEach(each -> batches.addMissing(cell, each.series()));
+    private void addMissing(DifferingCell each) throws IOException {
+        Cell cell = each.cell();
+        List<SeriesKey> series = new ArrayList<>();
+        SeriesPass pass = snapshot.pass(SeriesPass.Scope.ofCell(cell.window(), cell.bucket()));
+        while (pass.next()) {
+            series.add(pass.series());
         }
+        batches.beginCell(series.size(), each.own().values(), SliceSet.ALL);
+        series.forEach(key -> batches.addMissing(cell, key));
     }
 
     /** The subcells in which something differs that this node has. */
@@ -180,7 +179,7 @@ final class ContentExchange {
         long windows = 0;
         for (DifferingCell each : differing) {
             windows |= 1L << each.cell().window();
-            if (each.theirs().values() > 0) {
+            if (!each.isMissing()) {
                 cells.add(new SubcellExchange.Shared(each.cell(), each.valuesApart()));
             }
         }

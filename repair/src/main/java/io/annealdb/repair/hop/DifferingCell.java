@@ -11,6 +11,11 @@ record DifferingCell(Cell cell, CellDigest own, Answer.Sum theirs) {
         return theirs.values() - own.values();
     }
 
+    /** Whether the successor has no value in it. */
+    boolean isMissing() {
+        return theirs.values() == 0;
+    }
+
     long valuesApart() {
         return Math.abs(moreThere());
     }

@@ -1,131 +1,141 @@
 package io.annealdb.repair.hop;
 
-import io.annealdb.points.Each;
 import io.annealdb.points.digest.DigestGrid;
 import io.annealdb.points.digest.GridGeometry;
 import io.annealdb.points.digest.SeriesCount;
+import io.annealdb.points.digest.SeriesPass;
 import io.annealdb.repair.compare.ReplicaSnapshot;
+import io.annealdb.repair.hop.HopMeter.HopCancelledException;
 import io.annealdb.repair.message.Cell;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
- * Several windows in a row of which the successor has nothing in a bucket, as after a long outage.
- * Each series is read once for all of them. Window by window, an hourly series would cost a lookup
- * and a block for every two or three rows, and its key would travel as often.
+ * The cells of which the successor has nothing, as after a long outage. A gap is such windows in a
+ * row, with all buckets that miss just these, and takes one pass over its series. Cell by cell, an
+ * hourly series would cost a lookup and a block for every two or three rows, its key would travel
+ * as often, and keys and files would be read in 64 scattered parts for each window.
  */
 final class Gaps {
-    /** Both windows are included. */
-    private record Gap(int first, int last, int bucket, long values) {
-        /** Gaps of the same windows follow one another: their series are listed once. */
-        static final Comparator<Gap> ORDER =
-                Comparator.comparingInt(Gap::first)
-                        .thenComparingInt(Gap::last)
-                        .thenComparingInt(Gap::bucket);
+    /** After so many values a pass gives a sign of life, and sees whether it is cancelled. */
+    private static final int VALUES_PER_SIGN = 1 << 20;
 
-        Gap upTo(int window, long moreValues) {
-            return new Gap(first, window, bucket, values + moreValues);
-        }
-    }
+    /** A series takes about as long as so many values. */
+    private static final int VALUES_PER_SERIES = 64;
+
+    /** Both are included. */
+    private record Windows(int first, int last) {}
 
     private final ReplicaSnapshot snapshot;
-    private final List<Gap> gaps = new ArrayList<>();
-    private final BitSet cells = new BitSet();
+    private final HopMeter meter;
 
-    Gaps(ReplicaSnapshot snapshot, List<DifferingCell> differing) throws IOException {
+    /** The buckets of each gap, a bit for each. */
+    private final SortedMap<Windows, Long> gaps =
+            new TreeMap<>(Comparator.comparingInt(Windows::first).thenComparingInt(Windows::last));
+
+    private long values;
+    private long valuesSinceSign;
+
+    Gaps(ReplicaSnapshot snapshot, HopMeter meter, List<DifferingCell> differing)
+            throws IOException {
         this.snapshot = snapshot;
+        this.meter = meter;
         BitSet missing = new BitSet();
         for (DifferingCell each : differing) {
-            missing.set(each.cell().index(), each.theirs().values() == 0);
+            if (each.isMissing()) {
+                missing.set(each.cell().index());
+                values += each.own().values();
+            }
         }
         DigestGrid own = snapshot.digest();
         for (int bucket = 0; bucket < GridGeometry.BUCKETS; bucket++) {
             findIn(bucket, own, missing);
         }
-        gaps.sort(Gap.ORDER);
     }
 
     /** A cell that is empty here does not end a gap: daily series leave most so. */
     private void findIn(int bucket, DigestGrid own, BitSet missing) {
-        Gap open = null;
+        Windows open = null;
         for (int window = 0; window < GridGeometry.WINDOWS; window++) {
-            long values = own.cell(window, bucket).values();
-            if (!missing.get(new Cell(window, bucket).index())) {
-                if (values > 0) {
-                    add(open);
-                    open = null;
-                }
-            } else if (open != null && open.values + values <= CellBatches.BATCH_VALUES) {
-                open = open.upTo(window, values);
-            } else {
-                add(open);
-                open = new Gap(window, window, bucket, values);
+            if (missing.get(new Cell(window, bucket).index())) {
+                open = new Windows(open == null ? window : open.first, window);
+            } else if (open != null && own.cell(window, bucket).values() > 0) {
+                add(open, bucket);
+                open = null;
             }
         }
-        add(open);
-    }
-
-    private void add(Gap gap) {
-        if (gap != null && gap.first < gap.last) {
-            gaps.add(gap);
-            for (int window = gap.first; window <= gap.last; window++) {
-                cells.set(new Cell(window, gap.bucket).index());
-            }
+        if (open != null) {
+            add(open, bucket);
         }
     }
 
-    boolean contain(Cell cell) {
-        return cells.get(cell.index());
-    }
-
-    private long values() {
-        return Each.sum(gaps, Gap::values);
+    private void add(Windows windows, int bucket) {
+        gaps.merge(windows, 1L << bucket, (some, one) -> some | one);
     }
 
     /** Counts no further than it must. */
-    boolean haveMorePointsThan(long limit, HopMeter meter) throws IOException {
+    boolean haveMorePointsThan(long limit) throws IOException {
         long points = 0;
-        long uncounted = values();
-        for (int i = 0; points <= limit && points + uncounted > limit; i++) {
-            meter.checkCancelled();
-            points += Each.sum(seriesOf(gaps.get(i)), SeriesCount::points);
-            uncounted -= gaps.get(i).values;
+        long uncounted = values;
+        for (Map.Entry<Windows, Long> gap : gaps.entrySet()) {
+            if (points > limit || points + uncounted <= limit) {
+                break;
+            }
+            SeriesPass pass = passOver(gap);
+            while (points <= limit && points + uncounted > limit && pass.next()) {
+                Optional<SeriesCount> count = count(pass);
+                if (count.isPresent()) {
+                    points += count.get().points();
+                    uncounted -= count.get().values();
+                }
+            }
         }
         return points > limit;
     }
 
-    /**
-     * Reports all their values as missing.
-     *
-     * @param expected about so many values of the hop are still to be sent, these included
-     * @return how many are afterwards
-     */
-    long report(LeafReader reader, Findings findings, HopMeter meter, long expected)
-            throws IOException {
-        long left = expected;
-        for (Gap gap : gaps) {
-            meter.checkCancelled();
-            meter.expectValues(left);
-            for (SeriesCount series : seriesOf(gap)) {
+    /** Reports all their values as missing. */
+    void report(LeafReader reader, Findings findings) throws IOException {
+        LeafReader.Pages asMissing =
+                page -> {
+                    findings.found(page, LeafDecision.all(page));
+                    passed(page.valueCount());
+                };
+        for (Map.Entry<Windows, Long> gap : gaps.entrySet()) {
+            SeriesPass pass = passOver(gap);
+            while (pass.next()) {
                 if (findings.takesCounts()) {
-                    findings.missing(series);
+                    count(pass).ifPresent(findings::missing);
                 } else {
-                    reader.pages(
-                            series.series(),
-                            series.first(),
-                            series.last(),
-                            page -> findings.found(page, LeafDecision.all(page)));
+                    reader.pages(pass, asMissing);
+                    passed(VALUES_PER_SERIES);
                 }
             }
-            left -= gap.values;
         }
-        return left;
     }
 
-    private List<SeriesCount> seriesOf(Gap gap) throws IOException {
-        return snapshot.seriesCounts(gap.first, gap.last, gap.bucket);
+    private SeriesPass passOver(Map.Entry<Windows, Long> gap) throws IOException {
+        Windows windows = gap.getKey();
+        return snapshot.pass(new SeriesPass.Scope(windows.first, windows.last, gap.getValue()));
+    }
+
+    private Optional<SeriesCount> count(SeriesPass pass) throws HopCancelledException {
+        Optional<SeriesCount> count = pass.count();
+        passed(VALUES_PER_SERIES + (count.isPresent() ? count.get().values() : 0));
+        return count;
+    }
+
+    private void passed(long moreValues) throws HopCancelledException {
+        valuesSinceSign += moreValues;
+        if (valuesSinceSign >= VALUES_PER_SIGN) {
+            valuesSinceSign = 0;
+            meter.checkCancelled();
+            meter.show();
+        }
     }
 }

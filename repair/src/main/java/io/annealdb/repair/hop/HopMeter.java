@@ -145,7 +145,8 @@ final class HopMeter {
                         valuesUncompared);
     }
 
-    private void show() {
+    /** Reports the progress, which is also a sign of life. */
+    void show() {
         progress.report(report());
     }
 

@@ -7,6 +7,7 @@ import io.annealdb.points.SeriesKey;
 import io.annealdb.points.digest.CellDigest;
 import io.annealdb.points.digest.GridGeometry;
 import io.annealdb.points.digest.ItemHash;
+import io.annealdb.points.digest.SeriesPass;
 import io.annealdb.points.digest.SliceSet;
 import io.annealdb.repair.compare.ReplicaSnapshot;
 import io.annealdb.repair.message.Slice;
@@ -120,17 +121,29 @@ final class LeafReader {
         }
     }
 
-    /** From one time to another, both included, whatever their windows and slices. */
-    void pages(SeriesKey series, long first, long last, Pages to) throws IOException {
+    /** All that a pass has of its series at hand, whatever the windows and slices. */
+    void pages(SeriesPass pass, Pages to) throws IOException {
+        for (Rows rows = pass.nextPage(PAGE_ROWS, PAGE_TEXT_BYTES);
+                !rows.isEmpty();
+                rows = pass.nextPage(PAGE_ROWS, PAGE_TEXT_BYTES)) {
+            give(pass.series(), rows, to);
+        }
+    }
+
+    private void give(SeriesKey series, Rows rows, Pages to) throws IOException {
+        Leaf page = leaf(series, rows);
+        if (page.size() > 0) {
+            to.page(page);
+        }
+    }
+
+    private void pages(SeriesKey series, long first, long last, Pages to) throws IOException {
         for (long from = first; from <= last; ) {
             Rows rows = snapshot.versions(series, from, last, PAGE_ROWS, PAGE_TEXT_BYTES);
             if (rows.isEmpty()) {
                 return;
             }
-            Leaf page = leaf(series, rows);
-            if (page.size() > 0) {
-                to.page(page);
-            }
+            give(series, rows, to);
             long end = rows.time(rows.size() - 1);
             if (end == last) {
                 return;

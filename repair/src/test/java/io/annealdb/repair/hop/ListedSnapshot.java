@@ -9,17 +9,20 @@ import io.annealdb.points.digest.CellDigest;
 import io.annealdb.points.digest.GridGeometry;
 import io.annealdb.points.digest.ItemHash;
 import io.annealdb.points.digest.SeriesCount;
+import io.annealdb.points.digest.SeriesPass;
 import io.annealdb.points.digest.SeriesSums;
 import io.annealdb.points.digest.SliceSet;
 import io.annealdb.points.digest.StampSums;
 import io.annealdb.repair.compare.ReplicaSnapshot;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
@@ -119,22 +122,69 @@ abstract class ListedSnapshot implements ReplicaSnapshot {
     }
 
     @Override
-    public List<SeriesCount> seriesCounts(int firstWindow, int lastWindow, int bucket) {
-        return IntStream.rangeClosed(firstWindow, lastWindow)
-                .boxed()
-                .flatMap(window -> series(window, bucket).keySet().stream())
-                .distinct()
-                .sorted()
-                .map(key -> leaf(key, grid.windowStart(firstWindow), grid.windowLast(lastWindow)))
-                .map(leaf ->
-                        new SeriesCount(
-                                leaf.series(),
-                                leaf.size(),
-                                leaf.valueCount(),
-                                leaf.rows().minTime(),
-                                leaf.rows().maxTime()))
-                .toList();
+    public SeriesPass pass(SeriesPass.Scope scope) {
+        Set<SeriesKey> all = new TreeSet<>();
+        for (int window = scope.firstWindow(); window <= scope.lastWindow(); window++) {
+            for (int bucket = 0; bucket < GridGeometry.BUCKETS; bucket++) {
+                if (scope.contains(bucket)) {
+                    all.addAll(series(window, bucket).keySet());
+                }
+            }
+        }
+        return new Pass(
+                all.iterator(),
+                grid.windowStart(scope.firstWindow()),
+                grid.windowLast(scope.lastWindow()));
     }
+
+    private final class Pass implements SeriesPass {
+        private final Iterator<SeriesKey> keys;
+        private final long first;
+        private final long last;
+        private SeriesKey key;
+        private long from;
+
+        Pass(Iterator<SeriesKey> keys, long first, long last) {
+            this.keys = keys;
+            this.first = first;
+            this.last = last;
+        }
+
+        @Override
+        public boolean next() {
+            key = keys.hasNext() ? keys.next() : null;
+            from = first;
+            return key != null;
+        }
+
+        @Override
+        public SeriesKey series() {
+            return key;
+        }
+
+        @Override
+        public Optional<SeriesCount> count() {
+            Leaf leaf = leaf(key, first, last);
+            return Optional.of(
+                    new SeriesCount(
+                            key,
+                            leaf.size(),
+                            leaf.valueCount(),
+                            leaf.rows().minTime(),
+                            leaf.rows().maxTime()));
+        }
+
+        @Override
+        public Rows nextPage(int rowsMax, long textBytesMax) {
+            Rows page = versions(key, from, last, rowsMax, textBytesMax);
+            from = page.isEmpty() ? from : page.maxTime() + 1;
+            return page;
+        }
+    }
+
+    @Override
+    public abstract Rows versions(
+            SeriesKey series, long first, long last, int rowsMax, long textBytesMax);
 
     @Override
     public CellDigest versionSum(SeriesKey key, long first, long last) {

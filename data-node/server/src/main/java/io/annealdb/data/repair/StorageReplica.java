@@ -7,7 +7,7 @@ import io.annealdb.points.Stamp;
 import io.annealdb.points.digest.CellDigest;
 import io.annealdb.points.digest.DigestGrid;
 import io.annealdb.points.digest.GridGeometry;
-import io.annealdb.points.digest.SeriesCount;
+import io.annealdb.points.digest.SeriesPass;
 import io.annealdb.points.digest.SeriesSums;
 import io.annealdb.points.digest.SettledCells;
 import io.annealdb.points.digest.ShardRoot;
@@ -119,8 +119,8 @@ final class StorageReplica implements ShardReplica {
         }
 
         @Override
-        public List<SeriesCount> seriesCounts(int firstWindow, int lastWindow, int bucket) {
-            return view.seriesCounts(firstWindow, lastWindow, bucket);
+        public SeriesPass pass(SeriesPass.Scope scope) {
+            return view.pass(scope);
         }
 
         @Override

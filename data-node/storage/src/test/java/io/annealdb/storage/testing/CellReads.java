@@ -3,11 +3,13 @@ package io.annealdb.storage.testing;
 import static java.util.stream.Collectors.groupingBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.annealdb.points.Rows;
 import io.annealdb.points.digest.CellDigest;
 import io.annealdb.points.digest.CellSet;
 import io.annealdb.points.digest.GridGeometry;
 import io.annealdb.points.digest.ItemHash;
 import io.annealdb.points.digest.SeriesCount;
+import io.annealdb.points.digest.SeriesPass;
 import io.annealdb.points.digest.SliceSet;
 import io.annealdb.points.digest.StampSums;
 import io.annealdb.points.digest.SubcellSet;
@@ -64,28 +66,59 @@ final class CellReads {
                 assertThat(view.seriesSums(window, bucket, some).total())
                         .isEqualTo(total(slices, some));
                 assertStampsAddUp(view, window, bucket, some, total(slices, some));
-                assertCountsUpTo(view, byCell, cell, window);
-                assertCountsUpTo(view, byCell, cell, random.nextInt(window, GridGeometry.WINDOWS));
+                assertPass(view, byCell, SeriesPass.Scope.ofCell(window, bucket));
+                if (cell == cells.getFirst()) {
+                    long buckets = random.nextBoolean() ? -1 : random.nextLong() | 1L << bucket;
+                    assertPass(
+                            view,
+                            byCell,
+                            new SeriesPass.Scope(
+                                    random.nextInt(window + 1),
+                                    random.nextInt(window, GridGeometry.WINDOWS),
+                                    buckets));
+                }
             }
             assertNarrowedCellsAddUp(view, cells, random);
         }
     }
 
-    /** Of a cell, and those of its bucket that follow. */
-    private static void assertCountsUpTo(
-            ShardView view, Map<Integer, List<ModelShard.Place>> byCell, int cell, int lastWindow) {
+    /** The counts of a pass, and those of its pages. */
+    private static void assertPass(
+            ShardView view, Map<Integer, List<ModelShard.Place>> byCell, SeriesPass.Scope scope) {
         List<ModelShard.Place> places = new ArrayList<>();
-        for (int each = cell;
-                each / GridGeometry.BUCKETS <= lastWindow;
-                each += GridGeometry.BUCKETS) {
-            places.addAll(byCell.getOrDefault(each, List.of()));
+        byCell.forEach((cell, some) -> {
+            int window = cell / GridGeometry.BUCKETS;
+            if (scope.firstWindow() <= window
+                    && window <= scope.lastWindow()
+                    && scope.contains(cell % GridGeometry.BUCKETS)) {
+                places.addAll(some);
+            }
+        });
+        List<SeriesCount> counted = new ArrayList<>();
+        for (SeriesPass pass = view.pass(scope); pass.next(); ) {
+            pass.count().ifPresent(counted::add);
         }
-        assertThat(
-                        view.seriesCounts(
-                                cell / GridGeometry.BUCKETS,
-                                lastWindow,
-                                cell % GridGeometry.BUCKETS))
-                .isEqualTo(counts(places));
+        assertThat(counted).isEqualTo(counts(places));
+
+        List<SeriesCount> paged = new ArrayList<>();
+        for (SeriesPass pass = view.pass(scope); pass.next(); ) {
+            Rows.Builder all = Rows.builder();
+            for (Rows page = pass.nextPage(2, 20); !page.isEmpty(); page = pass.nextPage(2, 20)) {
+                all.add(page);
+            }
+            Rows rows = all.build();
+            long points = IntStream.range(0, rows.size()).mapToLong(rows::time).distinct().count();
+            if (points > 0) {
+                paged.add(
+                        new SeriesCount(
+                                pass.series(),
+                                points,
+                                rows.valueCount(),
+                                rows.minTime(),
+                                rows.maxTime()));
+            }
+        }
+        assertThat(paged).isEqualTo(counted);
     }
 
     /** Of each series of a cell, up to one of its values and from there on. */

@@ -2,6 +2,7 @@ package io.annealdb.storage.shard.read;
 
 import io.annealdb.points.digest.GridGeometry;
 import io.annealdb.points.digest.ItemHash;
+import io.annealdb.points.digest.SeriesPass;
 import io.annealdb.points.digest.SliceSet;
 import io.annealdb.points.digest.SubcellSet;
 import io.annealdb.storage.index.SeriesIndex;
@@ -90,17 +91,28 @@ final class CellMembers {
         return RoaringBitmap.and(members.buckets[bucket], members.series);
     }
 
-    /** Of a bucket in a range of time, however its cells are narrowed. */
-    RoaringBitmap between(long first, long last, int bucket) {
+    /** However its cells are narrowed; not to be changed. */
+    RoaringBitmap of(SeriesPass.Scope scope) {
+        long first = geometry.windowStart(scope.firstWindow());
+        long last = geometry.windowLast(scope.lastWindow());
         if (between == null || between.first != first || between.last != last) {
             between =
                     new Between(
                             first,
                             last,
                             surviving.snapshot().idsBetween(surviving.ids(), first, last));
-            sort(between.series);
         }
-        return RoaringBitmap.and(buckets[bucket], between.series);
+        if (Long.bitCount(scope.buckets()) == GridGeometry.BUCKETS) {
+            return between.series;
+        }
+        sort(between.series);
+        RoaringBitmap found = new RoaringBitmap();
+        for (int bucket = 0; bucket < GridGeometry.BUCKETS; bucket++) {
+            if (scope.contains(bucket)) {
+                found.or(RoaringBitmap.and(buckets[bucket], between.series));
+            }
+        }
+        return found;
     }
 
     private void sort(RoaringBitmap series) {

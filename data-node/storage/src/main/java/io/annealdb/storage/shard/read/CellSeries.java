@@ -5,7 +5,7 @@ import io.annealdb.points.digest.CellDigest;
 import io.annealdb.points.digest.DigestGrid;
 import io.annealdb.points.digest.GridGeometry;
 import io.annealdb.points.digest.ItemHash.SeriesHash;
-import io.annealdb.points.digest.SeriesCount;
+import io.annealdb.points.digest.SeriesPass;
 import io.annealdb.points.digest.SeriesSums;
 import io.annealdb.points.digest.SliceSet;
 import io.annealdb.points.digest.StampSums;
@@ -88,11 +88,8 @@ final class CellSeries {
                 .toList();
     }
 
-    List<SeriesCount> counts(int firstWindow, int lastWindow, int bucket) {
-        long first = geometry.windowStart(firstWindow);
-        long last = geometry.windowLast(lastWindow);
-        return new SeriesCounter(snapshot, index, first, last)
-                .count(members.between(first, last, bucket));
+    SurvivingSeries seriesOf(SeriesPass.Scope scope) {
+        return new SurvivingSeries(members.of(scope), snapshot);
     }
 
     Optional<StampSums> byStamp(StampSums.Scope scope, Predicate<Stamp> marks) {

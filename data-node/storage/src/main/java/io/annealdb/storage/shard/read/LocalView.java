@@ -16,7 +16,7 @@ import io.annealdb.points.Shape;
 import io.annealdb.points.Stamp;
 import io.annealdb.points.digest.CellDigest;
 import io.annealdb.points.digest.GridGeometry;
-import io.annealdb.points.digest.SeriesCount;
+import io.annealdb.points.digest.SeriesPass;
 import io.annealdb.points.digest.SeriesSums;
 import io.annealdb.points.digest.SliceSet;
 import io.annealdb.points.digest.StampSums;
@@ -478,8 +478,14 @@ public final class LocalView extends IndexedNames implements ShardView {
     }
 
     @Override
-    public List<SeriesCount> seriesCounts(int firstWindow, int lastWindow, int bucket) {
-        return cells().in(firstWindow, lastWindow).counts(firstWindow, lastWindow, bucket);
+    public SeriesPass pass(SeriesPass.Scope scope) {
+        SurvivingSeries series =
+                cells().in(scope.firstWindow(), scope.lastWindow()).seriesOf(scope);
+        SnapshotSeries within =
+                between(
+                        geometry.windowStart(scope.firstWindow()),
+                        geometry.windowLast(scope.lastWindow()));
+        return new SnapshotPass(series.snapshot(), geometry, scope, within.inOrder(series.ids()));
     }
 
     private ComparedCells cells() {

@@ -1,24 +1,21 @@
 package io.annealdb.storage.shard.read;
 
+import io.annealdb.points.SeriesKey;
 import io.annealdb.points.digest.SeriesCount;
-import io.annealdb.storage.index.SeriesIndex;
 import io.annealdb.storage.merge.MergedRows;
 import io.annealdb.storage.merge.Run;
-import io.annealdb.storage.shard.state.Snapshot;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.List;
-import org.roaringbitmap.RoaringBitmap;
+import io.annealdb.storage.merge.SeriesMerge;
+import java.util.Optional;
 
 /**
- * Counts the visible points of series in a range of time. Of a long block that nothing overlaps or
- * hides only the times are decoded. For one thread.
+ * Counts the visible points of series in a range of time. A block that nothing overlaps or hides is
+ * not read if it lies in the range; of a long one that the range cuts only the times are decoded.
+ * For one thread.
  */
 final class SeriesCounter {
-    private final Snapshot snapshot;
-    private final SeriesIndex index;
     private final SeriesReader reader;
     private final SeriesReader.Wanted wanted;
+    private final SeriesMerge.Shortcut wholeRuns = this::addWhole;
 
     // Of the series that is being counted.
     private long points;
@@ -27,53 +24,49 @@ final class SeriesCounter {
     private long last;
 
     /** Both times are included. */
-    SeriesCounter(Snapshot all, SeriesIndex index, long minTime, long maxTime) {
-        this.snapshot = all.between(minTime, maxTime);
-        this.index = index;
-        this.reader = new SeriesReader(snapshot);
+    SeriesCounter(SeriesReader reader, long minTime, long maxTime) {
+        this.reader = reader;
         this.wanted = new SeriesReader.Wanted(minTime, maxTime, true, false);
     }
 
-    /** Those of some series that have a point, sorted by key. */
-    List<SeriesCount> count(RoaringBitmap series) {
-        List<SeriesCount> counts = new ArrayList<>();
-        index.catalog()
-                .forEachToRead(
-                        new SeriesInTime(snapshot, index, wanted.from(), wanted.to())
-                                .among(series.clone()),
-                        (key, id) -> {
-                            points = 0;
-                            values = 0;
-                            reader.startAll(key, id, wanted);
-                            while (addNext()) {}
-                            if (points > 0) {
-                                counts.add(new SeriesCount(key, points, values, first, last));
-                            }
-                        });
-        counts.sort(Comparator.comparing(SeriesCount::series));
-        return counts;
+    /** Empty without a point. */
+    Optional<SeriesCount> count(SeriesKey key, int id) {
+        points = 0;
+        values = 0;
+        first = Long.MAX_VALUE;
+        last = Long.MIN_VALUE;
+        reader.startAll(key, id, wanted, wholeRuns);
+        while (addNext()) {}
+        return points == 0
+                ? Optional.empty()
+                : Optional.of(new SeriesCount(key, points, values, first, last));
+    }
+
+    private boolean addWhole(Run run) {
+        add(run.rows(), (long) run.rows() * run.width(), run.minTime(), run.maxTime());
+        return true;
     }
 
     private boolean addNext() {
         Run alone = reader.nextAlone(false);
         if (alone != null) {
             long[] times = alone.times(true);
-            addTimes(times, times.length);
-            values += (long) times.length * alone.width();
+            int rows = times.length;
+            add(rows, (long) rows * alone.width(), times[0], times[rows - 1]);
             return true;
         }
         if (!reader.next()) {
             return false;
         }
         MergedRows rows = reader.rows();
-        addTimes(rows.times(), rows.size());
-        values += rows.values();
+        add(rows.size(), rows.values(), rows.time(0), rows.time(rows.size() - 1));
         return true;
     }
 
-    private void addTimes(long[] times, int size) {
-        first = points == 0 ? times[0] : first;
-        last = times[size - 1];
-        points += size;
+    private void add(int rows, long moreValues, long minTime, long maxTime) {
+        points += rows;
+        values += moreValues;
+        first = Math.min(first, minTime);
+        last = Math.max(last, maxTime);
     }
 }

@@ -139,7 +139,12 @@ public final class SeriesReader {
 
     /** Begins a series with all its fields, without what deletes hide. */
     public void startAll(SeriesKey key, int id, Wanted wanted) {
-        startAll(key, id, wanted, snapshot.deletesFor(key, id, wanted.from(), wanted.to()));
+        startAll(key, id, wanted, SeriesMerge.Shortcut.NONE);
+    }
+
+    void startAll(SeriesKey key, int id, Wanted wanted, SeriesMerge.Shortcut shortcut) {
+        List<Delete> deletes = snapshot.deletesFor(key, id, wanted.from(), wanted.to());
+        startAll(id, caches.of(id, wanted), wanted, deletes, shortcut);
     }
 
     public void startAll(SeriesKey key, int id, Wanted wanted, List<Delete> deletes) {
@@ -148,6 +153,15 @@ public final class SeriesReader {
 
     /** The same with some rows of caches in place of all. */
     void startAll(int id, List<CacheRuns> cached, Wanted wanted, List<Delete> deletes) {
+        startAll(id, cached, wanted, deletes, SeriesMerge.Shortcut.NONE);
+    }
+
+    private void startAll(
+            int id,
+            List<CacheRuns> cached,
+            Wanted wanted,
+            List<Delete> deletes,
+            SeriesMerge.Shortcut shortcut) {
         Set<Shape> shapes = new LinkedHashSet<>();
         places.find(id);
         for (int file = 0; file < files.length; file++) {
@@ -159,7 +173,7 @@ public final class SeriesReader {
             }
         }
         cached.forEach(runs -> shapes.addAll(runs.shapes()));
-        start(unions.of(shapes), id, cached, deletes, wanted, SeriesMerge.Shortcut.NONE);
+        start(unions.of(shapes), id, cached, deletes, wanted, shortcut);
     }
 
     /** Counts a series or a run that is looked at, whether it gives a row or not. */

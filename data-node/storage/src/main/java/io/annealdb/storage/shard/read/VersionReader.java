@@ -72,6 +72,11 @@ final class VersionReader {
         return out.build();
     }
 
+    /** Whether the last read has ended before that time, for its limits. */
+    boolean mayHaveMoreUpTo(long time) {
+        return passedLast < time;
+    }
+
     CellDigest sum(SeriesKey series, int id, long first, long last) {
         SeriesHash hash = sum.hash().series(series);
         DigestGrid grid = new DigestGrid();

@@ -110,6 +110,17 @@ final class DevCluster implements AutoCloseable {
         return start(dir, nodes, metas, Map.of(JAVA_OPTIONS, ""), flags);
     }
 
+    /** The same, and what an owner misses waits for a repair that is started. */
+    static DevCluster forRepairBench(Path dir, int nodes) throws IOException {
+        return forBench(
+                dir,
+                nodes,
+                1,
+                "--set=anti-entropy.enabled=false",
+                "--set=hinted-handoff.enabled=false",
+                "--set=cluster.warm-up-queries=false");
+    }
+
     /** A node of each kind, in one process. */
     static DevCluster inOneProcess(Path dir, String javaOptions) throws IOException {
         return start(dir, 1, 1, Map.of(JAVA_OPTIONS, javaOptions), List.of());

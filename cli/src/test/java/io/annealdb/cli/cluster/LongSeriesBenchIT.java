@@ -79,14 +79,7 @@ class LongSeriesBenchIT {
     @ParameterizedTest
     @EnumSource
     void measure(Kind kind) throws IOException {
-        try (DevCluster cluster =
-                DevCluster.forBench(
-                        dir,
-                        2,
-                        1,
-                        "--set=anti-entropy.enabled=false",
-                        "--set=hinted-handoff.enabled=false",
-                        "--set=cluster.warm-up-queries=false")) {
+        try (DevCluster cluster = DevCluster.forRepairBench(dir, 2)) {
             cluster.query(1, "", "CREATE DATABASE db WITH REPLICATION 2");
             Random random = new Random(1);
             for (int write = 0; write < WRITES; write++) {

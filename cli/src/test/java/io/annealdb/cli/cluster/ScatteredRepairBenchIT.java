@@ -27,14 +27,7 @@ class ScatteredRepairBenchIT {
 
     @Test
     void measure() throws IOException {
-        try (DevCluster cluster =
-                DevCluster.forBench(
-                        dir,
-                        2,
-                        1,
-                        "--set=anti-entropy.enabled=false",
-                        "--set=hinted-handoff.enabled=false",
-                        "--set=cluster.warm-up-queries=false")) {
+        try (DevCluster cluster = DevCluster.forRepairBench(dir, 2)) {
             cluster.query(1, "", "CREATE DATABASE pods WITH REPLICATION 2");
             write(cluster, 0, SERIES, "all");
             assertThat(cluster.run("check").exitCode()).isZero();

@@ -15,7 +15,7 @@ import java.util.List;
  * leaves in smaller ones, so that memory does not grow with the shard.
  *
  * <p>What it finds, it reports in order of cells, in each by series: equal differences make equal
- * chunks, however they were found, which a preview relies on.
+ * chunks, however they were found, which a preview relies on. {@link Gaps} has another order.
  */
 final class CellBatches {
     /**

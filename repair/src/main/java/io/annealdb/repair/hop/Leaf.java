@@ -20,9 +20,9 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
- * The values of one series in one window, or of a page of it, point by point: rows that share a
- * timestamp stand as one point with the fields of all of them. A value is named by its ordinal: its
- * place among the values of {@link #rows()}, counted row by row. Immutable.
+ * The values of one series in one window, or in a page of any time, point by point: rows that share
+ * a timestamp stand as one point with the fields of all of them. A value is named by its ordinal:
+ * its place among the values of {@link #rows()}, counted row by row. Immutable.
  */
 final class Leaf {
     private final SeriesKey series;

@@ -47,7 +47,7 @@
     <picocli.version>4.7.7</picocli.version>
     <!-- The MessagePack format is built on Jackson 2. -->
     <jackson.version>2.23.1</jackson.version>
-    <msgpack.version>0.9.12</msgpack.version>
+    <msgpack.version>0.9.15</msgpack.version>
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.6.10</logback.version>
     <roaringbitmap.version>2.0.0</roaringbitmap.version>

@@ -41,7 +41,7 @@
       <!-- Libraries that are shipped, and the versions of them with holes that are known. The id has the day on which
            that was last looked up: -Padvisories asks again; then correct the list and the day. Without a fixed release
            on that day: grpc-netty-shaded 1.86.0 has netty 4.2.17 inside (4.2.18 closes more), ratis-thirdparty-misc
-           1.1.0 has 4.1.136 (4.1.138), and msgpack-core 0.9.12 has CVE-2026-90473. -->
+           1.1.0 has 4.1.136 (4.1.138), and msgpack-core 0.9.12 has CVE-2026-90473 (not looked up for 0.9.15). -->
       <plugin>
         <artifactId>maven-enforcer-plugin</artifactId>
         <executions>

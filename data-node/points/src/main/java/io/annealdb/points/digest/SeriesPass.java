@@ -30,7 +30,7 @@ public interface SeriesPass {
 
     SeriesKey series();
 
-    /** Empty without a point; much cheaper than its pages. */
+    /** Empty without a point; cheaper than its pages. */
     Optional<SeriesCount> count();
 
     /**

@@ -10,7 +10,7 @@ import io.annealdb.storage.shard.state.Snapshot;
 import java.util.Iterator;
 import java.util.Optional;
 
-/** Goes through keys and files in their order, so no series is searched for. */
+/** Goes through keys and files in their order, so a pass over many series need not search. */
 final class SnapshotPass implements SeriesPass {
     private static final Rows NO_ROWS = Rows.builder().build();
 

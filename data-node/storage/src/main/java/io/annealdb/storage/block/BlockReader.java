@@ -42,6 +42,9 @@ public final class BlockReader {
     private long fetchedFrom;
     private long fetchedTo;
 
+    /** What single reads of the blocks that were used of it would have cost, in bytes. */
+    private long fetchedWorth;
+
     // Offsets in the file.
     private long expectedFrom;
     private long expectedTo;
@@ -231,15 +234,18 @@ public final class BlockReader {
             }
         }
         fetchedFor = arrays.series();
+        fetchedWorth += GAP_BYTES + length;
         return (int) (offset - fetchedFrom);
     }
 
     /** How many bytes to fetch at an offset, by what was fetched last. */
     private int readAhead(long offset) {
-        long before = fetchedTo - fetchedFrom;
+        long size = fetchedTo - fetchedFrom;
+        // Else blocks that are far apart would each be fetched with all that is between them.
+        long before = fetchedWorth >= size ? size : 0;
         // What was fetched mostly ends within a block.
         long gap = offset - fetchedTo;
-        boolean goesOn = before > 0 && offset >= fetchedFrom && gap <= Math.max(before, GAP_BYTES);
+        boolean goesOn = size > 0 && offset >= fetchedFrom && gap <= Math.max(before, GAP_BYTES);
         long wanted = goesOn ? Math.min(4 * Math.max(before, gap), FETCHED_MAX) : 0;
         return (int) Math.min(wanted, file.blocksEnd() - offset);
     }
@@ -250,6 +256,7 @@ public final class BlockReader {
         }
         fetchedFrom = offset;
         fetchedTo = offset;
+        fetchedWorth = 0;
         try {
             file.read(offset, ByteBuffer.wrap(fetched, 0, size));
         } catch (EOFException e) {

@@ -139,24 +139,51 @@ class BlockFileTest {
         assertThat(fixture.disk.contentOf(fixture.blockFiles().get(0))).isEqualTo(goldenBytes());
     }
 
-    @Test
-    void smallBlocksWithSmallGapsAreFetchedTogether() throws IOException {
+    private Fixture pods(int count) throws IOException {
         Rows.Builder rows = Rows.builder();
-        for (int pod = 0; pod < 5_000; pod++) {
+        for (int pod = 0; pod < count; pod++) {
             rows.add(
                     SeriesKey.ofCanonical("cpu,pod=p" + pod),
                     pod % 100,
                     new Stamp(Stamp.hlcOf(1_000, 0), 1, 1),
                     Map.of("count", new FieldValue.IntegerValue(pod)));
         }
-        Fixture fixture = stored(rows.build());
-        String path = fixture.blockFiles().get(0);
+        return stored(rows.build());
+    }
+
+    private static BlockReader readerOf(Fixture fixture) throws IOException {
+        String path = fixture.blockFiles().getFirst();
         BlockFile file = BlockFile.open(fixture.disk, path, silent(), SeriesKey::hashCode);
-        BlockReader reader = new BlockReader(file, true, ColumnArrays.usedAgain());
+        return new BlockReader(file, true, ColumnArrays.usedAgain());
+    }
+
+    @Test
+    void blocksFarApartAreFetchedAloneAlsoAfterSomeInARow() throws IOException {
+        Fixture fixture = pods(40_000);
+        BlockReader reader = readerOf(fixture);
+        int inARow = 5_000;
+        for (int block = 0; block < inARow; block++) {
+            reader.times(block);
+        }
+        long bytes = fixture.disk.bytesRead();
+        int last = reader.file().blockCount() - 1;
+
+        for (int block = inARow; block <= last; block += 1_000) {
+            assertThat(reader.times(block)[0]).isEqualTo(reader.index().minTime(block));
+        }
+
+        assertThat(fixture.disk.bytesRead() - bytes)
+                .isLessThan((reader.index().offset(last) - reader.index().offset(inARow)) / 4);
+    }
+
+    @Test
+    void smallBlocksWithSmallGapsAreFetchedTogether() throws IOException {
+        Fixture fixture = pods(5_000);
+        BlockReader reader = readerOf(fixture);
         reader.times(0);
         long reads = fixture.disk.reads();
 
-        for (int block = 20; block < file.blockCount(); block += 20) {
+        for (int block = 20; block < reader.file().blockCount(); block += 20) {
             assertThat(reader.times(block)[0]).isEqualTo(reader.index().minTime(block));
         }
 

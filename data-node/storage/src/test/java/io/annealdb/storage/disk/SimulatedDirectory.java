@@ -120,6 +120,12 @@ public final class SimulatedDirectory implements Directory {
         }
     }
 
+    public long bytesRead() {
+        synchronized (disk) {
+            return disk.bytesRead;
+        }
+    }
+
     /** Reads of files so far. */
     public long reads() {
         synchronized (disk) {
@@ -401,6 +407,7 @@ public final class SimulatedDirectory implements Directory {
             synchronized (disk) {
                 disk.call();
                 disk.reads++;
+                disk.bytesRead += into.remaining();
                 if (position + into.remaining() > inode.size) {
                     throw new EOFException(path + " ends at " + inode.size);
                 }

@@ -27,6 +27,7 @@ final class SimulatedDisk {
     final TreeSet<String> locks = new TreeSet<>();
     long syncs;
     long reads;
+    long bytesRead;
     long writes;
     long bytesLeft = Long.MAX_VALUE;
     long stepsToCrash = Long.MAX_VALUE;

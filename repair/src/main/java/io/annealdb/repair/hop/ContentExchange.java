@@ -39,7 +39,7 @@ final class ContentExchange {
 
     /**
      * @param exact whether nothing may be found that the successor has, and its stamps are wanted;
-     *     else what it would cost more to compare than to send is taken to be lacking as a whole
+     *     else what it would cost more to compare than to send is taken to be missing as a whole
      * @param ownOnly deletes that the successor does not know, in a dry run
      * @param theirsOnly deletes that this node does not know, in a dry run
      */
@@ -95,8 +95,19 @@ final class ContentExchange {
             differing = shared(differing);
             batches.expectInAll(Each.sum(differing, ContentExchange::expected));
         }
+        StampExchange byStamp =
+                new StampExchange(snapshot, talk, subcells, slicing.seriesForStamps());
+        WindowRanges ranges =
+                new WindowRanges(
+                        snapshot,
+                        byStamp,
+                        sums.capabilities().contains(Capability.STAMPS_OF_WINDOWS)
+                                        && slicing.allowStamps()
+                                ? whole(shared(differing), subcells)
+                                : List.of());
         for (int window = 0; window < GridGeometry.WINDOWS; window++) {
-            addWindow(window, differing, subcells, slicing);
+            ranges.tryFrom(window);
+            addWindow(window, differing, byStamp, slicing);
         }
         batches.compare();
         ahead.finish();
@@ -105,13 +116,11 @@ final class ContentExchange {
     private void addWindow(
             int window,
             List<DifferingCell> differing,
-            SubcellSet subcells,
+            StampExchange byStamp,
             SliceExchange.Thresholds slicing)
             throws IOException {
         List<DifferingCell> cells = Each.filter(differing, each -> each.cell().window() == window);
         SliceExchange bySlice = new SliceExchange(snapshot, talk, slicing, cells.size(), salt);
-        StampExchange byStamp =
-                new StampExchange(snapshot, talk, subcells, slicing.seriesForStamps());
         for (int at = 0; at < cells.size(); at++) {
             DifferingCell each = cells.get(at);
             meter.checkCancelled();
@@ -142,6 +151,12 @@ final class ContentExchange {
         return Each.filter(cells, each -> !each.isMissing());
     }
 
+    /** Those that are not narrowed to subcells. */
+    private static List<DifferingCell> whole(List<DifferingCell> cells, SubcellSet subcells) {
+        return Each.filter(
+                cells, each -> subcells.isWhole(each.cell().window(), each.cell().bucket()));
+    }
+
     /** Whether the cell has been compared by stamp. */
     private boolean addWrites(DifferingCell each, StampExchange byStamp) throws IOException {
         StampExchange.Compared compared = byStamp.take(each.cell()).orElse(null);
@@ -152,7 +167,9 @@ final class ContentExchange {
         StampSums.Bucket own = compared.own();
         batches.beginCell(
                 own.series(), own.values() + Math.max(0, each.moreThere()), compared.slices());
-        own.marked().get().forEach(key -> batches.addWritten(each.cell(), key, compared.writes()));
+        own.marked()
+                .apply(each.cell().window())
+                .forEach(key -> batches.addWritten(each.cell(), key, compared.writes()));
         return true;
     }
 

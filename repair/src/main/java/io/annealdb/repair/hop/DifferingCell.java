@@ -19,4 +19,9 @@ record DifferingCell(Cell cell, CellDigest own, Answer.Sum theirs) {
     long valuesApart() {
         return Math.abs(moreThere());
     }
+
+    /** Of the side that has more. */
+    long valuesOfLarger() {
+        return Math.max(own.values(), theirs.values());
+    }
 }

@@ -54,6 +54,10 @@ final class SliceExchange {
         /** For a successor that does not know slices. */
         static final Thresholds NEVER = new Thresholds(Integer.MAX_VALUE, 0, 0, Integer.MAX_VALUE);
 
+        boolean allowStamps() {
+            return seriesForStamps < Integer.MAX_VALUE;
+        }
+
         Thresholds withoutStamps() {
             return new Thresholds(cells, cellValues, seriesValues, Integer.MAX_VALUE);
         }

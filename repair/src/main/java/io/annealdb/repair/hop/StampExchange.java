@@ -1,6 +1,7 @@
 package io.annealdb.repair.hop;
 
 import com.google.common.base.Suppliers;
+import io.annealdb.points.Each;
 import io.annealdb.points.Stamp;
 import io.annealdb.points.digest.CellDigest;
 import io.annealdb.points.digest.GridGeometry;
@@ -21,17 +22,17 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Compares slices of one window write by write. An owner that was unreachable has missed whole
- * writes, each with a stamp of its own, and these are far fewer than the series that they touch. So
- * both sides sum many cells by stamp in one pass, and the source knows what to send without a
- * question about any series.
+ * Compares slices of one window, or several windows, write by write. An owner that was unreachable
+ * has missed whole writes, each with a stamp of its own, and these are far fewer than the series
+ * that they touch. So both sides sum many cells by stamp in one pass, and the source knows what to
+ * send without a question about any series.
  *
  * <p>Equal remainders prove that a cell differs nowhere else. Other cells are left to {@link
  * SeriesExchange}, and so are all where they hold too much or a write is partly overwritten.
  */
 final class StampExchange {
     /** Cells are taken for that part of what a question may cover: they are only estimated. */
-    private static final int SCOPE_SHARE = 2;
+    static final int SCOPE_SHARE = 2;
 
     /** A series that differs is taken to do so in that part of its values in the slices. */
     private static final int DIFFERING_SHARE = 8;
@@ -52,8 +53,8 @@ final class StampExchange {
     private final int seriesMin;
     private final Map<Cell, Compared> compared = new HashMap<>();
 
-    /** Cells of lower buckets were tried. */
-    private int nextBucket;
+    /** Cells of a lower index were tried in their window. */
+    private int nextCell;
 
     /**
      * @param subcells to which both sides have narrowed their cells
@@ -76,14 +77,14 @@ final class StampExchange {
         List<Long> remainders = new ArrayList<>();
         for (int bucket = 0; bucket < GridGeometry.BUCKETS; bucket++) {
             if (scope.contains(bucket)) {
-                long all = snapshot.digest().cell(scope.window(), bucket).version();
+                long all = scope.sumOf(bucket, snapshot.digest()).version();
                 remainders.add(all - sums.get().buckets().get(bucket).version());
             }
         }
         return new Answer.Stamps(remainders, sums.get().sums());
     }
 
-    /** Empty unless {@link #tryCells} has settled the cell. */
+    /** Empty unless {@link #tryCells} or {@link #tryWindows} has settled the cell. */
     Optional<Compared> take(Cell cell) {
         return Optional.ofNullable(compared.remove(cell));
     }
@@ -103,23 +104,61 @@ final class StampExchange {
         long fitting =
                 Math.min(StampSums.Scope.SERIES_MAX / series, StampSums.Scope.VALUES_MAX / values);
         long count = Math.min(cells.size(), fitting / SCOPE_SHARE);
-        long valuesPerDiffering = Math.max(1, values / series / DIFFERING_SHARE);
-        long differing = count * Math.min(series, valuesApart / valuesPerDiffering);
-        if (cells.get(0).bucket() < nextBucket || differing < seriesMin) {
+        long differing = count * differingSeries(series, values, valuesApart);
+        if (cells.getFirst().index() < nextCell || differing < seriesMin) {
             return;
         }
         List<Cell> asked = cells.subList(0, (int) count);
-        long stampsMax = Math.min(Question.Stamps.STAMPS_MAX, STAMPS_PER_SERIES * differing);
+        int window = asked.getFirst().window();
         StampSums.Scope scope =
-                new StampSums.Scope(
-                        asked.get(0).window(),
-                        asked.stream().mapToLong(cell -> 1L << cell.bucket()).sum(),
-                        sample.slices(),
-                        (int) stampsMax);
-        nextBucket = compare(asked, scope) ? asked.getLast().bucket() + 1 : GridGeometry.BUCKETS;
+                StampSums.Scope.ofWindow(
+                        window, bucketsOf(asked), sample.slices(), stampsMax(differing));
+        Cell lastTried =
+                compare(asked, scope)
+                        ? asked.getLast()
+                        : new Cell(window, GridGeometry.BUCKETS - 1);
+        nextCell = lastTried.index() + 1;
     }
 
-    /** False if these cells cannot be compared so; then others of the window hardly can. */
+    /**
+     * Compares cells of several windows in one pass, unless too few series seem to differ.
+     *
+     * @param cells ascending; one question can cover them and all between
+     * @param series of one of them, about
+     * @return false if they cannot be compared so; then those of later windows hardly can
+     */
+    boolean tryWindows(List<DifferingCell> cells, long series) throws IOException {
+        long differing =
+                Each.sum(
+                        cells,
+                        each -> differingSeries(series, each.valuesOfLarger(), each.valuesApart()));
+        List<Cell> asked = Each.map(cells, DifferingCell::cell);
+        return differing < seriesMin
+                || compare(
+                        asked,
+                        StampSums.Scope.ofWindows(
+                                asked.getFirst().window(),
+                                asked.getLast().window(),
+                                bucketsOf(asked),
+                                stampsMax(differing)));
+    }
+
+    /** Of a cell, about. */
+    private static long differingSeries(long series, long values, long valuesApart) {
+        return Math.min(series, valuesApart / Math.max(1, values / series / DIFFERING_SHARE));
+    }
+
+    private static int stampsMax(long differingSeries) {
+        return (int) Math.min(Question.Stamps.STAMPS_MAX, STAMPS_PER_SERIES * differingSeries);
+    }
+
+    static long bucketsOf(List<Cell> cells) {
+        return cells.stream()
+                .mapToLong(cell -> 1L << cell.bucket())
+                .reduce(0, (some, one) -> some | one);
+    }
+
+    /** False if these cells cannot be compared so; then others of their windows hardly can. */
     private boolean compare(List<Cell> cells, StampSums.Scope scope) throws IOException {
         HopTalk.Sent<Answer.Stamps> sent =
                 talk.send(new Question.Stamps(scope), Answer.Stamps.class);
@@ -136,20 +175,21 @@ final class StampExchange {
         if (answer.equals(Answer.Stamps.TOO_MANY)) {
             return false;
         }
-        if (answer.remainders().size() != cells.size()) {
+        int buckets = Long.bitCount(scope.buckets());
+        if (answer.remainders().size() != buckets) {
             throw new IOException(
-                    "the successor answered about %d cells, not %d"
-                            .formatted(answer.remainders().size(), cells.size()));
+                    "the successor answered about %d buckets, not %d"
+                            .formatted(answer.remainders().size(), buckets));
         }
         Optional<MissingWrites> writes =
                 own.flatMap(sums -> MissingWrites.of(sums.sums(), theirs.get()));
         if (writes.isEmpty()) {
             return false;
         }
-        for (int i = 0; i < cells.size(); i++) {
-            Cell cell = cells.get(i);
+        for (Cell cell : cells) {
             StampSums.Bucket summed = own.get().buckets().get(cell.bucket());
-            if (missesNothingElse(cell, summed, answer.remainders().get(i))) {
+            int place = Long.bitCount(scope.buckets() & (1L << cell.bucket()) - 1);
+            if (missesNothingElse(cell, scope, summed, answer.remainders().get(place))) {
                 compared.put(cell, new Compared(scope.slices(), writes.get(), summed));
             }
         }
@@ -170,9 +210,10 @@ final class StampExchange {
      * Whether both have the same outside the slices, or this node has nothing there. The latter
      * proves nothing of a narrowed cell, of which the successor may have summed other series.
      */
-    private boolean missesNothingElse(Cell cell, StampSums.Bucket summed, long theirRemainder)
+    private boolean missesNothingElse(
+            Cell cell, StampSums.Scope scope, StampSums.Bucket summed, long theirRemainder)
             throws IOException {
-        CellDigest all = snapshot.digest().cell(cell.window(), cell.bucket());
+        CellDigest all = scope.sumOf(cell.bucket(), snapshot.digest());
         return all.version() - summed.version() == theirRemainder
                 || all.values() == summed.values()
                         && subcells.isWhole(cell.window(), cell.bucket());

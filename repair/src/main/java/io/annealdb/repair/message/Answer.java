@@ -89,8 +89,8 @@ public sealed interface Answer {
     }
 
     /**
-     * @param remainders for each cell that was asked about, its sum over content and stamp less
-     *     that of the values in the list
+     * @param remainders for each bucket that was asked about, the sum of its cells over content and
+     *     stamp less that of the values in the list
      * @param sums ascending by stamp
      */
     record Stamps(List<Long> remainders, List<StampSums.Sum> sums) implements Answer {

@@ -12,7 +12,8 @@ import java.util.stream.Collectors;
 public enum Capability {
     SUBCELLS(0x08, 0x80),
     SLICES(0x10, 0x40),
-    STAMPS(0x20, 0x20);
+    STAMPS(0x20, 0x20),
+    STAMPS_OF_WINDOWS(0x40, 0x10);
 
     public static final Set<Capability> ALL = Set.of(values());
 

@@ -104,7 +104,10 @@ public sealed interface Question {
      */
     record InSlices(SliceSet slices, Question question) implements Question {}
 
-    /** The sums by stamp in some slices of some cells. Only for a successor that knows it. */
+    /**
+     * The sums by stamp in some slices of some cells. Only for a successor that knows it, for as
+     * many windows.
+     */
     record Stamps(StampSums.Scope scope) implements Question {
         /** Of one answer; each takes about 200 bytes of heap on either side. */
         public static final int STAMPS_MAX = 100_000;

@@ -28,6 +28,7 @@ public final class QuestionCodec {
     private static final int CELL_REST = 11;
     private static final int IN_SLICES = 12;
     private static final int STAMPS = 13;
+    private static final int STAMPS_OF_WINDOWS = 14;
 
     /** Flags of COMPARE. */
     private static final int CONTENT_ONLY = 1;
@@ -135,7 +136,9 @@ public final class QuestionCodec {
                 return out.toBytes();
             }
             case Question.Stamps stamps -> {
-                ByteWriter out = MessageHead.begin(STAMPS, 32);
+                ByteWriter out =
+                        MessageHead.begin(
+                                stamps.scope().hasOneWindow() ? STAMPS : STAMPS_OF_WINDOWS, 32);
                 StampsCodec.write(out, stamps);
                 return out.toBytes();
             }
@@ -181,7 +184,8 @@ public final class QuestionCodec {
                             new Question.CellRest(
                                     salt(in), cell(in.readUnsigned()), new SliceSet(in.readLong()));
                     case IN_SLICES -> inSlices(in);
-                    case STAMPS -> StampsCodec.readQuestion(in);
+                    case STAMPS -> StampsCodec.readOfWindow(in);
+                    case STAMPS_OF_WINDOWS -> StampsCodec.readOfWindows(in);
                     default -> throw new MalformedException("no question of kind " + kind);
                 };
         in.end();

@@ -10,7 +10,7 @@ import io.annealdb.points.digest.StampSums;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The bodies of the question about stamps and of its answer. */
+/** The bodies of the questions about stamps and of their answer. */
 final class StampsCodec {
     private static final int SUM_BYTES_MIN = Long.BYTES + 5;
 
@@ -18,19 +18,38 @@ final class StampsCodec {
 
     static void write(ByteWriter out, Question.Stamps question) {
         StampSums.Scope scope = question.scope();
-        out.writeUnsigned(scope.window());
+        out.writeUnsigned(scope.firstWindow());
         out.writeLong(scope.buckets());
-        out.writeLong(scope.slices().bits());
+        if (scope.hasOneWindow()) {
+            out.writeLong(scope.slices().bits());
+        } else {
+            out.writeUnsigned(scope.lastWindow());
+        }
         out.writeUnsigned(scope.stampsMax());
     }
 
-    static Question.Stamps readQuestion(ByteReader in) {
+    static Question.Stamps readOfWindow(ByteReader in) {
         return new Question.Stamps(
-                new StampSums.Scope(
-                        in.readCount(GridGeometry.WINDOWS - 1, "as a window"),
-                        in.readLong(),
-                        new SliceSet(in.readLong()),
-                        in.readCount(Question.Stamps.STAMPS_MAX, "stamps")));
+                StampSums.Scope.ofWindow(
+                        window(in), in.readLong(), new SliceSet(in.readLong()), stampsMax(in)));
+    }
+
+    static Question.Stamps readOfWindows(ByteReader in) {
+        int first = window(in);
+        long buckets = in.readLong();
+        int last = window(in);
+        if (last <= first) {
+            throw new MalformedException("window " + last + " is not after window " + first);
+        }
+        return new Question.Stamps(StampSums.Scope.ofWindows(first, last, buckets, stampsMax(in)));
+    }
+
+    private static int window(ByteReader in) {
+        return in.readCount(GridGeometry.WINDOWS - 1, "as a window");
+    }
+
+    private static int stampsMax(ByteReader in) {
+        return in.readCount(Question.Stamps.STAMPS_MAX, "stamps");
     }
 
     static void write(ByteWriter out, Answer.Stamps answer) {

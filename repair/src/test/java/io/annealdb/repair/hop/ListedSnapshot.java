@@ -1,7 +1,9 @@
 package io.annealdb.repair.hop;
 
+import com.google.common.collect.HashMultimap;
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
+import com.google.common.collect.SetMultimap;
 import io.annealdb.points.Rows;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.Stamp;
@@ -15,7 +17,6 @@ import io.annealdb.points.digest.SliceSet;
 import io.annealdb.points.digest.StampSums;
 import io.annealdb.repair.compare.ReplicaSnapshot;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -71,7 +72,7 @@ abstract class ListedSnapshot implements ReplicaSnapshot {
         List<StampSums.Bucket> buckets = new ArrayList<>();
         long valuesMax = 0;
         for (int bucket = 0; bucket < GridGeometry.BUCKETS; bucket++) {
-            Set<SeriesKey> marked = new HashSet<>();
+            SetMultimap<Integer, SeriesKey> marked = HashMultimap.create();
             Multiset<SeriesKey> values = HashMultiset.create();
             long total = 0;
             for (Leaf leaf : scope.contains(bucket) ? leaves(scope, bucket) : List.<Leaf>of()) {
@@ -86,17 +87,18 @@ abstract class ListedSnapshot implements ReplicaSnapshot {
                     total += version;
                     values.add(leaf.series());
                     if (marks.test(stamp)) {
-                        marked.add(leaf.series());
+                        marked.put(grid.window(time), leaf.series());
                     }
                 }
             }
-            valuesMax = marked.stream().mapToLong(values::count).reduce(valuesMax, Math::max);
+            valuesMax =
+                    marked.values().stream().mapToLong(values::count).reduce(valuesMax, Math::max);
             buckets.add(
                     new StampSums.Bucket(
                             total,
                             values.size(),
                             values.elementSet().size(),
-                            () -> List.copyOf(marked)));
+                            window -> List.copyOf(marked.get(window))));
         }
         return sums.size() > scope.stampsMax()
                 ? Optional.empty()
@@ -105,9 +107,11 @@ abstract class ListedSnapshot implements ReplicaSnapshot {
 
     private List<Leaf> leaves(StampSums.Scope scope, int bucket) {
         List<Leaf> leaves = new ArrayList<>();
-        for (SeriesKey key : series(scope.window(), bucket).keySet()) {
-            for (SliceSet.Span span : scope.slices().spans(grid, scope.window())) {
-                leaves.add(leaf(key, span.first(), span.last()));
+        for (int window = scope.firstWindow(); window <= scope.lastWindow(); window++) {
+            for (SeriesKey key : series(window, bucket).keySet()) {
+                for (SliceSet.Span span : scope.slices().spans(grid, window)) {
+                    leaves.add(leaf(key, span.first(), span.last()));
+                }
             }
         }
         return leaves;

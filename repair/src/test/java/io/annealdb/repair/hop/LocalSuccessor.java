@@ -1,5 +1,6 @@
 package io.annealdb.repair.hop;
 
+import com.google.common.collect.Sets;
 import io.annealdb.points.Rows;
 import io.annealdb.points.codec.RowsCodec;
 import io.annealdb.points.digest.DigestGrid;
@@ -8,12 +9,14 @@ import io.annealdb.repair.compare.PushSession.PushOutcome;
 import io.annealdb.repair.compare.ShardReplica;
 import io.annealdb.repair.compare.Successor;
 import io.annealdb.repair.compare.Throttle;
+import io.annealdb.repair.message.Capability;
 import io.annealdb.repair.message.Question;
 import io.annealdb.repair.message.QuestionCodec;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
@@ -27,6 +30,10 @@ public final class LocalSuccessor implements Successor {
     private final Runnable copy;
     final HopSuccessor answers;
     Consumer<Question> onQuestion = asked -> {};
+
+    /** That its release knows. */
+    Set<Capability> capabilities = Capability.ALL;
+
     final List<Rows> pushed = new ArrayList<>();
     final List<Integer> chunkBytes = new ArrayList<>();
     long messageBytes;
@@ -57,12 +64,28 @@ public final class LocalSuccessor implements Successor {
 
     @Override
     public byte[] ask(byte[] question) throws IOException {
-        onQuestion.accept(QuestionCodec.decode(question));
-        byte[] answer = answers.answer(question);
+        Question asked = QuestionCodec.decode(question);
+        onQuestion.accept(asked);
+        byte[] answer =
+                answers.answer(
+                        asked instanceof Question.Compare compare
+                                ? asItsReleaseReads(compare)
+                                : question);
         messageBytes += question.length + answer.length;
         largestAnswer = Math.max(largestAnswer, answer.length);
         roundTrips++;
         return answer;
+    }
+
+    private byte[] asItsReleaseReads(Question.Compare asked) {
+        return QuestionCodec.encode(
+                new Question.Compare(
+                        asked.salt(),
+                        asked.root(),
+                        asked.contentOnly(),
+                        asked.settled(),
+                        asked.settledHash(),
+                        Sets.intersection(asked.capabilities(), capabilities)));
     }
 
     @Override

@@ -60,7 +60,8 @@ class MessagesTest {
                 new Question.Compare(0, ShardRoot.EMPTY, false, SettledCells.NONE, 0, Set.of()),
                 new Question.Compare(
                         0, ShardRoot.EMPTY, false, SettledCells.NONE, 0, Set.of(Capability.SLICES)),
-                new Question.Stamps(new StampSums.Scope(63, -2, new SliceSet(6), 100_000)),
+                new Question.Stamps(StampSums.Scope.ofWindow(63, -2, new SliceSet(6), 100_000)),
+                new Question.Stamps(StampSums.Scope.ofWindows(0, 63, 5, 1)),
                 new Question.CellSlices(9, new Cell(63, 2)),
                 new Question.CellRest(9, new Cell(1, 63), new SliceSet(-2)),
                 new Question.InSlices(

@@ -1,6 +1,7 @@
 package io.annealdb.storage.merge;
 
 import io.annealdb.points.Stamp;
+import io.annealdb.points.digest.GridGeometry;
 import io.annealdb.points.digest.ItemHash;
 import io.annealdb.points.digest.ItemHash.SeriesHash;
 import io.annealdb.points.digest.StampSums;
@@ -8,7 +9,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
-import java.util.function.IntConsumer;
 
 /** Sums the merged rows of one series after another by stamp. For one thread. */
 public final class StampSummer {
@@ -21,6 +21,7 @@ public final class StampSummer {
         final long stampHash;
         final int number;
         int lastSeries; // in which it was met
+        long windows; // a bit for each in which that series has it
         long version;
         long first = Long.MAX_VALUE;
         long last = Long.MIN_VALUE;
@@ -33,9 +34,16 @@ public final class StampSummer {
         }
     }
 
+    /** Gets each stamp once for each series and window that has it. */
+    @FunctionalInterface
+    public interface Occurrences {
+        void add(int stampNumber, int window);
+    }
+
+    private final GridGeometry geometry;
     private final ItemHash hash;
     private final FieldHashes fieldHashes;
-    private final IntConsumer stampsOfSeries;
+    private final Occurrences occurrences;
 
     /** An open table: a map would need a key object for each row. */
     private Entry[] slots = new Entry[FIRST_SLOTS];
@@ -46,18 +54,19 @@ public final class StampSummer {
     /** By the numbers that stamps have in the rows at hand; null until one is used. */
     private Entry[] entryOf = new Entry[0];
 
+    /** Of the rows at hand. */
+    private int[] windowOf = new int[0];
+
     private SeriesHash series;
     private long seriesVersion;
     private long seriesValues;
     private int seriesCount;
 
-    /**
-     * @param stampsOfSeries gets the number of each stamp, once for each series that has it
-     */
-    public StampSummer(ItemHash hash, IntConsumer stampsOfSeries) {
-        this.hash = hash;
+    public StampSummer(GridGeometry geometry, Occurrences occurrences) {
+        this.geometry = geometry;
+        this.hash = new ItemHash(geometry.key());
         this.fieldHashes = new FieldHashes(hash);
-        this.stampsOfSeries = stampsOfSeries;
+        this.occurrences = occurrences;
     }
 
     /** The rows that follow are of this series. */
@@ -74,12 +83,26 @@ public final class StampSummer {
             entryOf = new Entry[2 * numbers];
         }
         Arrays.fill(entryOf, 0, numbers, null);
+        findWindows(rows);
         long[] fields = fieldHashes.of(rows.lanes());
         for (int i = 0; i < rows.filledCount(); i++) {
             int lane = rows.filledLane(i);
             if (rows.present(lane) > 0) {
                 addLane(rows, lane, fields[lane]);
             }
+        }
+    }
+
+    private void findWindows(MergedRows rows) {
+        if (windowOf.length < rows.size()) {
+            windowOf = new int[2 * rows.size()];
+        }
+        for (int row = 0; row < rows.size(); ) {
+            int window = geometry.window(rows.time(row));
+            long last = geometry.windowLast(window);
+            do {
+                windowOf[row++] = window;
+            } while (row < rows.size() && rows.time(row) <= last);
         }
     }
 
@@ -91,10 +114,9 @@ public final class StampSummer {
             if (stampOf[row] >= 0) {
                 long value = text ? hash.text(rows.text(bits[row])) : bits[row];
                 long time = rows.time(row);
-                add(
-                        entry(rows.stamps(), stampOf[row]),
-                        ItemHash.item(ItemHash.row(series, time), field, value),
-                        time);
+                Entry entry = entry(rows.stamps(), stampOf[row]);
+                add(entry, ItemHash.item(ItemHash.row(series, time), field, value), time);
+                noteWindow(entry, windowOf[row]);
             }
         }
     }
@@ -108,13 +130,20 @@ public final class StampSummer {
         seriesValues++;
     }
 
+    private void noteWindow(Entry entry, int window) {
+        if ((entry.windows >>> window & 1) == 0) {
+            entry.windows |= 1L << window;
+            occurrences.add(entry.number, window);
+        }
+    }
+
     private Entry entry(StampTable table, int number) {
         if (entryOf[number] == null) {
             Entry known = slots[slot(table.hlc(number), table.rest(number))];
             Entry entry = known != null ? known : insert(table.get(number));
             if (entry.lastSeries != seriesCount) {
                 entry.lastSeries = seriesCount;
-                stampsOfSeries.accept(entry.number);
+                entry.windows = 0;
             }
             entryOf[number] = entry;
         }

@@ -1,11 +1,14 @@
 package io.annealdb.storage.testing;
 
 import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.annealdb.points.Rows;
+import io.annealdb.points.SeriesKey;
 import io.annealdb.points.digest.CellDigest;
 import io.annealdb.points.digest.CellSet;
+import io.annealdb.points.digest.DigestGrid;
 import io.annealdb.points.digest.GridGeometry;
 import io.annealdb.points.digest.ItemHash;
 import io.annealdb.points.digest.SeriesCount;
@@ -69,13 +72,13 @@ final class CellReads {
                 assertPass(view, byCell, SeriesPass.Scope.ofCell(window, bucket));
                 if (cell == cells.getFirst()) {
                     long buckets = random.nextBoolean() ? -1 : random.nextLong() | 1L << bucket;
-                    assertPass(
-                            view,
-                            byCell,
+                    SeriesPass.Scope scope =
                             new SeriesPass.Scope(
                                     random.nextInt(window + 1),
                                     random.nextInt(window, GridGeometry.WINDOWS),
-                                    buckets));
+                                    buckets);
+                    assertPass(view, byCell, scope);
+                    assertStampsOfWindows(view, summed.sums(), byCell, scope);
                 }
             }
             assertNarrowedCellsAddUp(view, cells, random);
@@ -176,18 +179,57 @@ final class CellReads {
 
     private static void assertStampsAddUp(
             ShardView view, int window, int bucket, SliceSet some, CellDigest sum) {
-        var scope = new StampSums.Scope(window, 1L << bucket, some, Integer.MAX_VALUE);
+        var scope = StampSums.Scope.ofWindow(window, 1L << bucket, some, Integer.MAX_VALUE);
         StampSums sums = view.stampSums(scope, stamp -> true).orElseThrow();
         StampSums.Bucket cell = sums.buckets().get(bucket);
         assertThat(sums.sums().stream().mapToLong(StampSums.Sum::version).sum())
                 .isEqualTo(cell.version())
                 .isEqualTo(sum.version());
         assertThat(cell.values()).isEqualTo(sum.values());
-        assertThat(cell.marked().get())
+        assertThat(cell.marked().apply(window))
                 .hasSize(cell.series())
                 .hasSize(view.seriesSums(window, bucket, some).size());
-        var fewer = new StampSums.Scope(window, 1L << bucket, some, sums.sums().size() - 1);
+        var fewer = StampSums.Scope.ofWindow(window, 1L << bucket, some, sums.sums().size() - 1);
         assertThat(view.stampSums(fewer, stamp -> false)).isEmpty();
+    }
+
+    /** Each series is marked in just the windows in which it has a value. */
+    private static void assertStampsOfWindows(
+            ShardView view,
+            DigestGrid grid,
+            Map<Integer, List<ModelShard.Place>> byCell,
+            SeriesPass.Scope cells) {
+        var scope =
+                StampSums.Scope.ofWindows(
+                        cells.firstWindow(),
+                        cells.lastWindow(),
+                        cells.buckets(),
+                        Integer.MAX_VALUE);
+        StampSums sums = view.stampSums(scope, stamp -> true).orElseThrow();
+        long version = 0;
+        Map<Integer, Set<SeriesKey>> marked = new TreeMap<>();
+        for (int bucket = 0; bucket < GridGeometry.BUCKETS; bucket++) {
+            CellDigest sum = scope.contains(bucket) ? scope.sumOf(bucket, grid) : CellDigest.EMPTY;
+            assertThat(sums.buckets().get(bucket).version()).isEqualTo(sum.version());
+            version += sum.version();
+        }
+        Map<Integer, Set<SeriesKey>> expected = new TreeMap<>();
+        byCell.forEach((cell, places) -> {
+            int window = cell / GridGeometry.BUCKETS;
+            int bucket = cell % GridGeometry.BUCKETS;
+            boolean within =
+                    scope.firstWindow() <= window
+                            && window <= scope.lastWindow()
+                            && scope.contains(bucket);
+            expected.put(
+                    cell,
+                    within
+                            ? places.stream().map(ModelShard.Place::series).collect(toSet())
+                            : Set.of());
+            marked.put(cell, Set.copyOf(sums.buckets().get(bucket).marked().apply(window)));
+        });
+        assertThat(marked).isEqualTo(expected);
+        assertThat(sums.sums().stream().mapToLong(StampSums.Sum::version).sum()).isEqualTo(version);
     }
 
     private static long version(SubcellSums sums, int window, int bucket) {

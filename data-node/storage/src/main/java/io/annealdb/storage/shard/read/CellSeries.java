@@ -68,7 +68,7 @@ final class CellSeries {
     /** What the series of a cell come to together in each slice of its window. */
     List<CellDigest> bySlice(int window, int bucket) {
         GridSum sum = new GridSum(geometry.slicesOf(window));
-        SeriesReader reader = readerOf(window);
+        SeriesReader reader = readerOf(window, window);
         SeriesReader.Wanted wanted =
                 SeriesReader.Wanted.versions(
                         geometry.windowStart(window), geometry.windowLast(window));
@@ -93,12 +93,14 @@ final class CellSeries {
     }
 
     Optional<StampSums> byStamp(StampSums.Scope scope, Predicate<Stamp> marks) {
-        return new CellStamps(index, readerOf(scope.window()), geometry, scope, marks).sum(members);
+        SeriesReader reader = readerOf(scope.firstWindow(), scope.lastWindow());
+        return new CellStamps(index, reader, geometry, scope, marks).sum(members);
     }
 
-    private SeriesReader readerOf(int window) {
+    private SeriesReader readerOf(int firstWindow, int lastWindow) {
         return new SeriesReader(
-                snapshot.between(geometry.windowStart(window), geometry.windowLast(window)),
+                snapshot.between(
+                        geometry.windowStart(firstWindow), geometry.windowLast(lastWindow)),
                 unions);
     }
 
@@ -149,7 +151,7 @@ final class CellSeries {
         Arrays.setAll(sums, bucket -> new SeriesSums.Builder());
         List<SliceSet.Span> spans = slices.spans(geometry, window);
         GridSum sum = new GridSum(geometry);
-        SeriesReader reader = readerOf(window);
+        SeriesReader reader = readerOf(window, window);
         DigestGrid grid = new DigestGrid();
         index.catalog()
                 .forEachToRead(

@@ -1,10 +1,13 @@
 package io.annealdb.storage.shard.read;
 
+import io.annealdb.points.Each;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.Stamp;
 import io.annealdb.points.digest.GridGeometry;
 import io.annealdb.points.digest.ItemHash;
 import io.annealdb.points.digest.ItemHash.SeriesHash;
+import io.annealdb.points.digest.SeriesPass;
+import io.annealdb.points.digest.SliceSet;
 import io.annealdb.points.digest.StampSums;
 import io.annealdb.storage.index.SeriesIndex;
 import io.annealdb.storage.merge.StampSummer;
@@ -42,12 +45,21 @@ final class CellStamps {
         this.reader = reader;
         this.scope = scope;
         this.spans =
-                scope.slices().spans(geometry, scope.window()).stream()
-                        .map(span -> SeriesReader.Wanted.versions(span.first(), span.last()))
-                        .toList();
+                Each.map(
+                        spansOf(scope, geometry),
+                        span -> SeriesReader.Wanted.versions(span.first(), span.last()));
         this.hash = new ItemHash(geometry.key());
         this.marked = new MarkedSeries(number -> marks.test(stamp(number)));
-        this.summer = new StampSummer(hash, marked::addStamp);
+        this.summer = new StampSummer(geometry, marked::addStamp);
+    }
+
+    private static List<SliceSet.Span> spansOf(StampSums.Scope scope, GridGeometry geometry) {
+        return scope.hasOneWindow()
+                ? scope.slices().spans(geometry, scope.firstWindow())
+                : List.of(
+                        new SliceSet.Span(
+                                geometry.windowStart(scope.firstWindow()),
+                                geometry.windowLast(scope.lastWindow())));
     }
 
     private Stamp stamp(int number) {
@@ -56,12 +68,7 @@ final class CellStamps {
 
     /** Empty if there are too many series, values or stamps. */
     Optional<StampSums> sum(CellMembers members) {
-        RoaringBitmap series = new RoaringBitmap();
-        for (int bucket = 0; bucket < GridGeometry.BUCKETS; bucket++) {
-            if (scope.contains(bucket)) {
-                series.or(members.of(scope.window(), bucket, scope.slices()));
-            }
-        }
+        RoaringBitmap series = seriesOf(members);
         if (series.getLongCardinality() > StampSums.Scope.SERIES_MAX) {
             return Optional.empty();
         }
@@ -73,6 +80,20 @@ final class CellStamps {
         List<StampSums.Bucket> buckets =
                 IntStream.range(0, GridGeometry.BUCKETS).mapToObj(this::bucket).toList();
         return Optional.of(new StampSums(summer.sums(), buckets, marked.valuesMax()));
+    }
+
+    private RoaringBitmap seriesOf(CellMembers members) {
+        if (!scope.hasOneWindow()) {
+            return members.of(
+                    new SeriesPass.Scope(scope.firstWindow(), scope.lastWindow(), scope.buckets()));
+        }
+        RoaringBitmap series = new RoaringBitmap();
+        for (int bucket = 0; bucket < GridGeometry.BUCKETS; bucket++) {
+            if (scope.contains(bucket)) {
+                series.or(members.of(scope.firstWindow(), bucket, scope.slices()));
+            }
+        }
+        return series;
     }
 
     private boolean isFull() {
@@ -100,9 +121,11 @@ final class CellStamps {
     }
 
     private StampSums.Bucket bucket(int bucket) {
-        RoaringBitmap series = marked.of(bucket);
         return new StampSums.Bucket(
-                versions[bucket], values[bucket], counts[bucket], () -> keys(series));
+                versions[bucket],
+                values[bucket],
+                counts[bucket],
+                window -> keys(marked.of(window, bucket)));
     }
 
     private List<SeriesKey> keys(RoaringBitmap series) {

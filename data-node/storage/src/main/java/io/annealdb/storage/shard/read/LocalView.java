@@ -474,7 +474,7 @@ public final class LocalView extends IndexedNames implements ShardView {
 
     @Override
     public Optional<StampSums> stampSums(StampSums.Scope scope, Predicate<Stamp> marks) {
-        return cells().in(scope.window()).byStamp(scope, marks);
+        return cells().in(scope.firstWindow(), scope.lastWindow()).byStamp(scope, marks);
     }
 
     @Override

@@ -6,18 +6,10 @@ import com.google.common.io.RecursiveDeleteOption;
 import io.annealdb.data.node.ThreadScheduler;
 import io.annealdb.image.ClusterImage;
 import io.annealdb.image.ShardPlace;
-import io.annealdb.points.FieldType;
-import io.annealdb.points.FieldValue;
-import io.annealdb.points.Rows;
-import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.ShardContent;
 import io.annealdb.points.ShardId;
-import io.annealdb.points.Stamp;
 import io.annealdb.points.codec.DeleteCodec;
-import io.annealdb.points.line.ColumnLines;
-import io.annealdb.points.line.LineBuffer;
-import io.annealdb.points.line.LineWriter;
 import io.annealdb.points.owned.OwnerOnly;
 import io.annealdb.proto.influx.InfluxMetaData;
 import io.annealdb.storage.EngineOptions;
@@ -37,10 +29,7 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -55,15 +44,22 @@ public final class BackupHistory implements History, Closeable {
     private final Path scratch;
     private final long minTime;
     private final long maxTime;
+    private final boolean prefersLines;
     private final ThreadScheduler scheduler = new ThreadScheduler("restore");
     private LocalEngine engine; // once it is needed
 
     /**
      * @param minTime of points wanted, ns, included
      * @param maxTime the same
+     * @param prefersLines to rows, which are several times smaller: for a rate that counts bytes
      */
     public BackupHistory(
-            BackupStore store, BackupManifest manifest, Path scratch, long minTime, long maxTime)
+            BackupStore store,
+            BackupManifest manifest,
+            Path scratch,
+            long minTime,
+            long maxTime,
+            boolean prefersLines)
             throws IOException {
         this.store = store;
         this.manifest = manifest;
@@ -71,6 +67,7 @@ public final class BackupHistory implements History, Closeable {
         this.scratch = scratch;
         this.minTime = minTime;
         this.maxTime = maxTime;
+        this.prefersLines = prefersLines;
     }
 
     @Override
@@ -158,67 +155,31 @@ public final class BackupHistory implements History, Closeable {
 
         private void write(ShardView view, PointSink sink, Tally tally, int batchBytes)
                 throws IOException {
-            LineBuffer lines = new LineBuffer(2 * batchBytes);
+            RestoredPoints points =
+                    new RestoredPoints(
+                            shard.database(),
+                            shard.policy(),
+                            sink,
+                            tally,
+                            batchBytes,
+                            prefersLines);
             for (String measurement : view.measurements()) {
                 List<String> fields = new ArrayList<>(view.fields(measurement).keySet());
-                ColumnLines writer = new ColumnLines(fields);
-                Tally.Name name = new Tally.Name(shard.database(), shard.policy(), measurement);
-                Iterator<SeriesColumns> rows =
-                        view.scan(
-                                new ShardContent.Scan(
-                                        new SeriesPredicate.MeasurementIs(measurement),
-                                        fields,
-                                        minTime,
-                                        maxTime,
-                                        true));
-                while (rows.hasNext()) {
-                    SeriesColumns run = rows.next();
-                    if (LineWriter.canWrite(run.series())) {
-                        writer.write(run, lines);
-                    } else {
-                        sink.take(shard.database(), shard.policy(), rowsOf(run, fields));
-                    }
-                    count(run, name, tally);
-                    if (lines.size() >= batchBytes) {
-                        sink.take(shard.database(), shard.policy(), lines);
-                        lines.clear();
-                    }
-                }
+                ShardContent.Scan scan =
+                        new ShardContent.Scan(
+                                new SeriesPredicate.MeasurementIs(measurement),
+                                fields,
+                                minTime,
+                                maxTime,
+                                true);
+                points.add(measurement, fields, view.scan(scan));
             }
-            if (lines.size() > 0) {
-                sink.take(shard.database(), shard.policy(), lines);
-            }
+            points.finish();
         }
 
         @Override
         public String toString() {
             return "shard " + shard.id() + " of " + shard.database() + "." + shard.policy();
-        }
-    }
-
-    private static Rows rowsOf(SeriesColumns run, List<String> fields) {
-        Rows.Builder rows = Rows.builder();
-        for (int row = 0; row < run.size(); row++) {
-            Map<String, FieldValue> values = new HashMap<>();
-            for (int column = 0; column < fields.size(); column++) {
-                if (run.columns()[column].has(row)) {
-                    values.put(fields.get(column), run.columns()[column].value(row));
-                }
-            }
-            rows.add(run.series(), run.times()[row], Stamp.NONE, values);
-        }
-        return rows.build();
-    }
-
-    private static void count(SeriesColumns run, Tally.Name name, Tally tally) {
-        for (int row = 0; row < run.size(); row++) {
-            Tally.Day day = tally.day(name, run.times()[row]);
-            for (SeriesColumns.Column column : run.columns()) {
-                if (column.has(row)) {
-                    FieldType type = column.type();
-                    day.add(type, column.bits()[row]);
-                }
-            }
         }
     }
 

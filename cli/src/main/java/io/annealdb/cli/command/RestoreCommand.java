@@ -80,7 +80,8 @@ final class RestoreCommand implements Callable<Integer> {
                                     chosen,
                                     scratch,
                                     times.minTime(),
-                                    times.maxTime())) {
+                                    times.maxTime(),
+                                    plan.bytesPerSecond() > 0)) {
                         History named =
                                 name.isPresent()
                                         ? new Renamed(history, options.database().get(), name.get())

@@ -1,6 +1,7 @@
 package io.annealdb.transfer.lines;
 
 import io.annealdb.points.FieldType;
+import io.annealdb.points.SeriesColumns;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
@@ -63,6 +64,16 @@ public final class Tally {
             }
         }
 
+        private void add(SeriesColumns.Column[] columns, int from, int to) {
+            for (SeriesColumns.Column column : columns) {
+                for (int row = from; row < to && column.type() != null; row++) {
+                    if (column.has(row)) {
+                        add(column.type(), column.bits()[row]);
+                    }
+                }
+            }
+        }
+
         private void add(double number) {
             sum += number;
             size += Math.abs(number);
@@ -81,6 +92,22 @@ public final class Tally {
     public Day day(Name name, long time) {
         return days.computeIfAbsent(name, n -> new TreeMap<>())
                 .computeIfAbsent(Math.floorDiv(time, DAY), d -> new Day());
+    }
+
+    /**
+     * @param run ascending by time
+     */
+    public void add(Name name, SeriesColumns run) {
+        long[] times = run.times();
+        for (int from = 0; from < times.length; ) {
+            long number = Math.floorDiv(times[from], DAY);
+            int to = from + 1;
+            while (to < times.length && Math.floorDiv(times[to], DAY) == number) {
+                to++;
+            }
+            day(name, times[from]).add(run.columns(), from, to);
+            from = to;
+        }
     }
 
     public void add(Tally other) {

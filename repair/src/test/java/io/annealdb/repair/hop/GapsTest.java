@@ -1,6 +1,7 @@
 package io.annealdb.repair.hop;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.annealdb.points.FieldType;
 import io.annealdb.points.NodeId;
@@ -10,6 +11,7 @@ import io.annealdb.points.Shape;
 import io.annealdb.repair.compare.DifferenceListener;
 import io.annealdb.repair.compare.HopMonitor;
 import io.annealdb.repair.compare.Throttle;
+import io.annealdb.repair.job.HopReport;
 import io.annealdb.repair.ring.Hop;
 import java.io.IOException;
 import java.time.Instant;
@@ -118,6 +120,36 @@ class GapsTest {
         assertThat(listed).hasSize(25);
         assertThat(found.missingPoints()).isEqualTo(10 * SERIES);
         assertThat(found.missingValues()).isEqualTo(2 * 10 * SERIES);
+    }
+
+    @Test
+    void aLongPassSeesThatItIsCancelled() {
+        var pair =
+                new RegularReplica.Collector(20_000, 1, false)
+                        .lacking(PointSet.block(0, 20_000, 0, 1));
+        LocalSuccessor empty = new LocalSuccessor(pair.successor(), rows -> {}, () -> {});
+        HopMonitor afterTheLastQuestion =
+                new HopMonitor() {
+                    @Override
+                    public void report(HopReport report) {}
+
+                    @Override
+                    public boolean cancelled() {
+                        return empty.roundTrips == 2; // of roots and of cells
+                    }
+                };
+        HopSource source =
+                new HopSource(
+                        new Hop(new NodeId(1), new NodeId(2)),
+                        pair.source(),
+                        empty,
+                        Throttle.NONE,
+                        InstantSource.fixed(Instant.EPOCH),
+                        afterTheLastQuestion);
+
+        assertThatThrownBy(() -> source.dryRun(DifferenceListener.NONE))
+                .isInstanceOf(HopMeter.HopCancelledException.class)
+                .hasStackTraceContaining(Gaps.class.getName());
     }
 
     @Test

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -70,10 +71,14 @@ final class WindowRanges {
             return;
         }
         int last = range.getLast().cell().window();
+        int following = Objects.requireNonNullElse(left.higherKey(window), window);
         left.headMap(last, true).clear();
         long paying = Math.min(seriesMax, series * range.size() / width / GAIN_MIN);
-        if (countSeries(window, last, sample, paying) <= paying
-                && !exchange.tryWindows(range, series)) {
+        // The first test spares series that come and go a look at all windows between.
+        boolean pays =
+                countCommon(window, following, sample, series) * GAIN_MIN >= series
+                        && countSeries(window, last, sample, paying) <= paying;
+        if (pays && !exchange.tryWindows(range, series)) {
             left.clear();
         }
     }
@@ -120,6 +125,21 @@ final class WindowRanges {
         long count = 0;
         while (count <= limit && pass.next()) {
             count++;
+        }
+        return count;
+    }
+
+    /** The series that two cells of a bucket both have, up to a limit; reads no block. */
+    private long countCommon(int window, int otherWindow, int bucket, long limit)
+            throws IOException {
+        SeriesPass one = snapshot.pass(SeriesPass.Scope.ofCell(window, bucket));
+        SeriesPass other = snapshot.pass(SeriesPass.Scope.ofCell(otherWindow, bucket));
+        long count = 0;
+        boolean more = one.next() && other.next();
+        while (more && count < limit) {
+            int order = one.series().compareTo(other.series());
+            count += order == 0 ? 1 : 0;
+            more = (order > 0 || one.next()) && (order < 0 || other.next());
         }
         return count;
     }

@@ -8,6 +8,7 @@
  *     │ ContentExchange     windows and buckets, cells               │
  *     │   SliceExchange     the slices of time in which they differ  │
  *     │   StampExchange     the writes in these, after an outage     │
+ *     │   WindowRanges      windows that it compares in one pass     │
  *     │   SumsAhead         has the successor sum cells meanwhile    │
  *     │   CellBatches       a batch of cells at a time               │
  *     │   SeriesExchange    the series of cells: a list or a sketch  │ LeafStore

@@ -25,6 +25,8 @@ import java.util.function.IntPredicate;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two agents write twice in each window; a write is numbered by its round and agent. */
 class WindowRangesTest {
@@ -118,14 +120,17 @@ class WindowRangesTest {
         assertThat(asked).hasSize(2 * 3); // roots, cells, stamps
     }
 
-    @Test
-    void seriesOfOneWindowEachAreComparedWindowByWindow() throws IOException {
-        IntUnaryOperator churn = write -> write / WRITES_A_WINDOW * 1_000;
+    /** Those of the first windows are the same, and each later window has its own. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void seriesThatComeAndGoAreComparedWindowByWindow(int firstWindows) throws IOException {
+        IntUnaryOperator churn =
+                write -> Math.max(firstWindows - 1, write / WRITES_A_WINDOW) * 1_000;
         ModelReplica whole = new ModelReplica();
         ModelReplica lagging = new ModelReplica();
         // Enough for every bucket of every window.
         for (int more = 0; more < 25; more++) {
-            for (int write = 0; write < 3 * WRITES_A_WINDOW; write++) {
+            for (int write = 0; write < 5 * WRITES_A_WINDOW; write++) {
                 int first = churn.applyAsInt(write) + more * AGENTS * SERIES_AN_AGENT;
                 write(whole, write, first, 1 + write, "a");
                 if (write % WRITES_A_WINDOW >= AGENTS) {

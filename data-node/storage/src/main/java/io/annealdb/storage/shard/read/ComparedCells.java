@@ -22,7 +22,8 @@ final class ComparedCells {
     private long windows; // a bit for each that the subcells are valid in
     private Optional<SnapshotSubcells> subcells = Optional.empty();
     private SubcellSet narrowed = SubcellSet.ALL;
-    private CellSeries cells; // null until asked for, as the next
+    private CellSeries cells; // null until asked for, as the next two
+    private CellSeries whole; // without subcells
     private SurvivingSeries surviving;
 
     ComparedCells(
@@ -54,18 +55,38 @@ final class ComparedCells {
     /** For those of several; the last is included. */
     CellSeries in(int firstWindow, int lastWindow) {
         if ((bitsOf(firstWindow, lastWindow) & ~windows) != 0) {
+            if (narrowed != SubcellSet.ALL) {
+                // The sums of further files may be coarser than the subcells that both sides have
+                // agreed on, or missing.
+                return whole();
+            }
             cover(ALL_WINDOWS);
         }
         if (cells == null) {
-            if (surviving == null) {
-                surviving = SurvivingSeries.of(snapshot, index, snapshot.ids());
-            }
-            CellMembers members =
-                    subcells.map(known -> CellMembers.of(surviving, geometry, known, narrowed))
-                            .orElseGet(() -> CellMembers.of(surviving, geometry, index));
-            cells = new CellSeries(surviving.snapshot(), index, geometry, members);
+            cells =
+                    subcells.map(known ->
+                                    of(CellMembers.of(surviving(), geometry, known, narrowed)))
+                            .orElseGet(this::whole);
         }
         return cells;
+    }
+
+    private CellSeries whole() {
+        if (whole == null) {
+            whole = of(CellMembers.of(surviving(), geometry, index));
+        }
+        return whole;
+    }
+
+    private CellSeries of(CellMembers members) {
+        return new CellSeries(surviving().snapshot(), index, geometry, members);
+    }
+
+    private SurvivingSeries surviving() {
+        if (surviving == null) {
+            surviving = SurvivingSeries.of(snapshot, index, snapshot.ids());
+        }
+        return surviving;
     }
 
     private void cover(long wanted) {

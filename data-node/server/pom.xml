@@ -5,6 +5,8 @@
   <parent><groupId>io.annealdb</groupId><artifactId>annealdb</artifactId><version>0.1.0</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>anneal-data-server</artifactId>
   <name>AnnealDB data node</name>
+  <!-- Many of these tests wait for nodes. -->
+  <properties><test.forks>3</test.forks></properties>
   <dependencies>
     <dependency><groupId>io.annealdb</groupId><artifactId>anneal-storage</artifactId></dependency>
     <dependency><groupId>io.annealdb</groupId><artifactId>anneal-query</artifactId></dependency>
@@ -36,4 +38,7 @@
   <build>
     <plugins><plugin><artifactId>maven-failsafe-plugin</artifactId></plugin></plugins>
   </build>
+  <profiles>
+    <profile><id>bench</id><properties><test.forks>1</test.forks></properties></profile>
+  </profiles>
 </project>

@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -59,7 +58,8 @@ final class WindowRanges {
     /** Before the cells of a window are compared otherwise. */
     void tryFrom(int window) throws IOException {
         left.headMap(window).clear();
-        if (!left.containsKey(window) || left.size() < GAIN_MIN) {
+        Integer following = left.higherKey(window);
+        if (!left.containsKey(window) || following == null) {
             return;
         }
         int width = Long.bitCount(buckets);
@@ -71,7 +71,6 @@ final class WindowRanges {
             return;
         }
         int last = range.getLast().cell().window();
-        int following = Objects.requireNonNullElse(left.higherKey(window), window);
         left.headMap(last, true).clear();
         long paying = Math.min(seriesMax, series * range.size() / width / GAIN_MIN);
         // The first test spares series that come and go a look at all windows between.

@@ -105,8 +105,8 @@ public sealed interface Question {
     record InSlices(SliceSet slices, Question question) implements Question {}
 
     /**
-     * The sums by stamp in some slices of some cells. Only for a successor that knows it, for as
-     * many windows.
+     * The sums by stamp in some slices of some cells. Needs {@link Capability#STAMPS}, and for
+     * several windows {@link Capability#STAMPS_OF_WINDOWS}.
      */
     record Stamps(StampSums.Scope scope) implements Question {
         /** Of one answer; each takes about 200 bytes of heap on either side. */

@@ -1,6 +1,7 @@
 package io.annealdb.cli.connect;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.MappingIterator;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.InputStream;
@@ -89,6 +90,11 @@ public final class InfluxHttp {
 
         public JsonNode json() throws IOException {
             return JSON.readTree(body);
+        }
+
+        /** Of a query with {@code chunked=true}. */
+        public MappingIterator<JsonNode> chunks() throws IOException {
+            return JSON.readerFor(JsonNode.class).readValues(body);
         }
 
         /** The error of the request, or of its first statement that has one; empty if none has. */

@@ -1,24 +1,32 @@
 package io.annealdb.cli.transfer;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import com.google.common.collect.Lists;
+import io.annealdb.points.Each;
 import io.annealdb.transfer.lines.Tally;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.LocalDate;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 
-/** Holds what a source had against what the cluster answers, by measurement and day. */
+/**
+ * Holds what a source had against what the cluster answers, by measurement and day. Only the days
+ * of the requests under way are on the heap.
+ */
 final class Comparison {
-    /** Measurements that are asked for at once. */
-    private static final int TOGETHER = 50;
+    private static final int CONCURRENT_REQUESTS = 4;
+
+    /** Of a request that asks for single days. */
+    private static final int STATEMENTS_MAX = 50;
 
     /** Sums depend on the order in which doubles are added. */
     private static final double SUM_TOLERANCE = 1e-9;
@@ -38,141 +46,104 @@ final class Comparison {
                     && (there.size() >= SUM_MAX
                             || off <= Math.max(1e-9, SUM_TOLERANCE * there.size()));
         }
+
+        private Tally.Measurement alone() {
+            return new Tally.Measurement(name, new TreeMap<>(Map.of(day.toEpochDay(), there)));
+        }
     }
 
-    /** Measurements of one policy that are asked for at once. */
-    private record Question(
-            String policy,
-            List<Tally.Name> names,
-            Map<Tally.Name, TreeMap<Long, Tally.Day>> days) {}
+    /** A row of an answer. */
+    private record Row(int statement, String measurement, long day) {}
 
     private final Statements statements;
-    private int measurements;
+    private Tally.Name listed; // of the policy whose fields are at hand; null before the first
+    private Map<String, FieldKeys> fields = Map.of();
 
     Comparison(Statements statements) {
         this.statements = statements;
     }
 
-    int measurements() {
-        return measurements;
+    /**
+     * In no order; reading them may throw {@link UncheckedIOException}.
+     *
+     * @param there in the order of their names
+     */
+    Stream<Difference> of(Stream<Tally.Measurement> there) {
+        return there.gather(ComparisonRequest.cut(this::fieldsOf))
+                .gather(Gatherers.mapConcurrent(CONCURRENT_REQUESTS, this::differences))
+                .flatMap(List::stream);
     }
 
-    /** In order of measurements and days. */
-    List<Difference> of(Tally there) throws IOException {
-        Map<String, List<Tally.Name>> byPolicy = new TreeMap<>();
-        Map<Tally.Name, TreeMap<Long, Tally.Day>> days = new TreeMap<>();
-        there.forEach((name, some) -> {
-            String policy = Quoted.name(name.database()) + "." + policy(name);
-            byPolicy.computeIfAbsent(policy, p -> new ArrayList<>()).add(name);
-            days.put(name, some);
-            measurements++;
-        });
-        List<Question> questions = new ArrayList<>();
-        for (Map.Entry<String, List<Tally.Name>> policy : byPolicy.entrySet()) {
-            for (List<Tally.Name> alike : alike(policy.getKey(), policy.getValue())) {
-                for (List<Tally.Name> some : Lists.partition(alike, TOGETHER)) {
-                    questions.add(new Question(policy.getKey(), some, days));
+    private FieldKeys fieldsOf(Tally.Name name) {
+        if (listed == null || !name.hasPolicyOf(listed)) {
+            try {
+                fields = FieldKeys.of(statements, name.database(), name.policy());
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+            listed = name;
+        }
+        return fields.getOrDefault(name.measurement(), FieldKeys.NONE);
+    }
+
+    /**
+     * A field that has changed its type over the years is answered with one of its types only.
+     * Within a day it mostly has one, so such days are asked for again, each by itself.
+     */
+    private List<Difference> differences(ComparisonRequest request) {
+        Set<Tally.Name> mixed = new HashSet<>();
+        request.statements()
+                .forEach((keys, alike) -> {
+                    if (keys.hasMixedTypes()) {
+                        alike.forEach(each -> mixed.add(each.name()));
+                    }
+                });
+        List<Difference> found = compare(List.copyOf(request.statements().values()));
+        List<Difference> doubtful = Each.filter(found, each -> mixed.contains(each.name));
+        found.removeIf(each -> mixed.contains(each.name));
+        for (List<Difference> some : Lists.partition(doubtful, STATEMENTS_MAX)) {
+            found.addAll(compare(Each.map(some, each -> List.of(each.alone()))));
+        }
+        return found;
+    }
+
+    /** One request, with a statement for each list. */
+    private List<Difference> compare(List<List<Tally.Measurement>> asked) {
+        Map<Row, Tally.Day> answer = ask(String.join(";", Each.map(asked, Comparison::statement)));
+        List<Difference> found = new ArrayList<>();
+        for (int statement = 0; statement < asked.size(); statement++) {
+            for (Tally.Measurement each : asked.get(statement)) {
+                for (Map.Entry<Long, Tally.Day> there : each.days().entrySet()) {
+                    Tally.Day here =
+                            answer.get(
+                                    new Row(statement, each.name().measurement(), there.getKey()));
+                    Difference difference =
+                            new Difference(
+                                    each.name(),
+                                    LocalDate.ofEpochDay(there.getKey()),
+                                    there.getValue(),
+                                    here == null ? new Tally.Day() : here);
+                    if (!difference.isNone()) {
+                        found.add(difference);
+                    }
                 }
             }
         }
-        try {
-            return questions.parallelStream()
-                    .flatMap(question -> differences(question).stream())
-                    .sorted(Comparator.comparing(Difference::name).thenComparing(Difference::day))
-                    .toList();
-        } catch (UncheckedIOException e) {
-            throw e.getCause();
-        }
+        return found;
     }
 
-    /**
-     * Those with the same fields here: in one answer each measurement has the columns of all, which
-     * are thousands where each has some of its own.
-     */
-    private Collection<List<Tally.Name>> alike(String policy, List<Tally.Name> names)
-            throws IOException {
-        String database = Quoted.name(names.get(0).database());
-        JsonNode answer =
-                statements.run("SHOW FIELD KEYS ON " + database + " FROM " + policy + "./.*/");
-        Map<String, JsonNode> fields = new HashMap<>();
-        for (JsonNode series : answer.path("results").path(0).path("series")) {
-            fields.put(series.path("name").asText(), series.path("values"));
-        }
-        Map<JsonNode, List<Tally.Name>> alike = new HashMap<>();
-        for (Tally.Name name : names) {
-            JsonNode own = fields.getOrDefault(name.measurement(), MissingNode.getInstance());
-            alike.computeIfAbsent(own, f -> new ArrayList<>()).add(name);
-        }
-        return alike.values();
-    }
-
-    private List<Difference> differences(Question question) {
-        try {
-            return compare(question.policy, question.names, question.days);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    private static String policy(Tally.Name name) {
-        return name.policy().isEmpty() ? "" : Quoted.name(name.policy());
-    }
-
-    private List<Difference> compare(
-            String policy, List<Tally.Name> names, Map<Tally.Name, TreeMap<Long, Tally.Day>> days)
-            throws IOException {
-        long first = names.stream().mapToLong(name -> days.get(name).firstKey()).min().orElse(0);
-        long last = names.stream().mapToLong(name -> days.get(name).lastKey()).max().orElse(0);
-        List<String> from =
-                names.stream().map(name -> policy + "." + Quoted.name(name.measurement())).toList();
-        JsonNode answer = statements.run(question(String.join(", ", from), first, last));
-        Map<String, Map<Long, Tally.Day>> here = days(answer.path("results").path(0));
-        List<Difference> found = new ArrayList<>();
-        for (Tally.Name name : names) {
-            Map<Long, Tally.Day> own = here.getOrDefault(name.measurement(), Map.of());
-            days.get(name)
-                    .forEach((day, there) ->
-                            found.add(
-                                    new Difference(
-                                            name,
-                                            LocalDate.ofEpochDay(day),
-                                            there,
-                                            own.getOrDefault(day, new Tally.Day()))));
-        }
-        found.removeIf(Difference::isNone);
-        List<Difference> real = new ArrayList<>();
-        for (List<Difference> some : Lists.partition(found, TOGETHER)) {
-            real.addAll(lookAgain(policy, some));
-        }
-        return real;
-    }
-
-    /**
-     * Each day by itself: a field that has changed its type over the years is answered with one of
-     * its types only, and within a day it mostly has one.
-     */
-    private List<Difference> lookAgain(String policy, List<Difference> some) throws IOException {
-        List<String> questions = new ArrayList<>();
-        for (Difference each : some) {
-            long day = each.day.toEpochDay();
-            String from = policy + "." + Quoted.name(each.name.measurement());
-            questions.add(question(from, day, day));
-        }
-        JsonNode results = statements.run(String.join(";", questions)).path("results");
-        List<Difference> real = new ArrayList<>();
-        for (int i = 0; i < some.size(); i++) {
-            Difference each = some.get(i);
-            Tally.Day here =
-                    days(results.path(i))
-                            .getOrDefault(each.name.measurement(), Map.of())
-                            .getOrDefault(each.day.toEpochDay(), new Tally.Day());
-            real.add(new Difference(each.name, each.day, each.there, here));
-        }
-        real.removeIf(Difference::isNone);
-        return real;
-    }
-
-    private static String question(String from, long firstDay, long lastDay) {
+    private static String statement(List<Tally.Measurement> alike) {
+        long firstDay =
+                alike.stream().mapToLong(each -> each.days().firstKey()).min().orElseThrow();
+        long lastDay = alike.stream().mapToLong(each -> each.days().lastKey()).max().orElseThrow();
+        String from =
+                alike.stream()
+                        .map(Tally.Measurement::name)
+                        .map(name ->
+                                Quoted.policy(name.database(), name.policy())
+                                        + "."
+                                        + Quoted.name(name.measurement()))
+                        .collect(Collectors.joining(", "));
         return "SELECT count(*), sum(*) FROM "
                 + from
                 + " WHERE time >= "
@@ -182,18 +153,22 @@ final class Comparison {
                 + " GROUP BY time(1d) fill(none)";
     }
 
-    /** By measurement and number of the day. */
-    private static Map<String, Map<Long, Tally.Day>> days(JsonNode result) {
-        Map<String, Map<Long, Tally.Day>> days = new TreeMap<>();
-        for (JsonNode series : result.path("series")) {
-            Map<Long, Tally.Day> found =
-                    days.computeIfAbsent(series.path("name").asText(), n -> new TreeMap<>());
-            for (JsonNode row : series.path("values")) {
-                found.computeIfAbsent(
-                                Math.floorDiv(row.path(0).asLong(), Tally.DAY),
-                                d -> new Tally.Day())
-                        .add(day(series.path("columns"), row));
-            }
+    private Map<Row, Tally.Day> ask(String influxQl) {
+        Map<Row, Tally.Day> days = new HashMap<>();
+        try {
+            statements.runChunked(
+                    influxQl,
+                    (statement, series) -> {
+                        String measurement = series.path("name").asText();
+                        for (JsonNode row : series.path("values")) {
+                            long day = Math.floorDiv(row.path(0).asLong(), Tally.DAY);
+                            days.put(
+                                    new Row(statement, measurement, day),
+                                    day(series.path("columns"), row));
+                        }
+                    });
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
         return days;
     }

@@ -7,7 +7,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /** Which days are older than their policy keeps points. */
 final class Expiry {
@@ -45,11 +44,12 @@ final class Expiry {
     }
 
     /** Says how many days of a measurement will not be taken; empty if all will. */
-    Optional<String> note(Tally.Name name, TreeMap<Long, Tally.Day> days) {
+    Optional<String> note(Tally.Measurement measurement) {
+        Tally.Name name = measurement.name();
         String policy = name.database() + "." + name.policy();
         long duration = durations.getOrDefault(policy, 0L);
         long firstDay = Math.floorDiv(nowMillis * MILLI - duration, Tally.DAY);
-        int expired = duration == 0 ? 0 : days.headMap(firstDay).size();
+        int expired = duration == 0 ? 0 : measurement.days().headMap(firstDay).size();
         return expired == 0
                 ? Optional.empty()
                 : Optional.of(

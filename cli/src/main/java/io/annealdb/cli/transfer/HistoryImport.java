@@ -24,24 +24,20 @@ public final class HistoryImport {
     /** So often it is noted which shards are stored. */
     private static final Duration NOTE = Duration.ofSeconds(5);
 
-    /** Noting may take one part in so many of the time: it tells all days of all measurements. */
-    private static final int NOTE_PARTS = 50;
-
     /** A shard of this size is noted as soon as it is stored, not after the next one. */
     private static final long LARGE_SHARD_BYTES = 64 << 20;
 
     /**
      * Shards that were read and sent, and are noted once they are stored.
      *
-     * @param mark of the sender, behind them
+     * @param mark of the sender, after them
      */
-    private record Sent(long mark, Map<Long, Long> shards, Tally tally) {}
+    private record Sent(long mark, Map<Long, Long> shards, TallyFile.End tally) {}
 
     private final ImportPlan plan;
     private final History source;
     private Set<String> damaged = new LinkedHashSet<>();
-    private Map<Long, Long> read = new TreeMap<>(); // but not noted, with what the tally has
-    private Tally tally = new Tally();
+    private final Map<Long, Long> read = new TreeMap<>(); // by this run
 
     public HistoryImport(ImportPlan plan, History source) {
         this.plan = plan;
@@ -63,14 +59,16 @@ public final class HistoryImport {
 
     private ImportReport look(List<History.StoredShard> shards, ImportProgress progress)
             throws IOException {
-        for (History.StoredShard shard : shards) {
-            read(shard, new NoSink(), progress);
+        try (TallyFile tally = TallyFile.temporary(plan.state())) {
+            for (History.StoredShard shard : shards) {
+                read(shard, new NoSink(), tally, progress);
+            }
+            progress.end();
+            List<String> notes = new ArrayList<>();
+            Expiry expiry = new Expiry(source.meta(), System.currentTimeMillis());
+            tally.sorted().forEach(each -> expiry.note(each).ifPresent(notes::add));
+            return Reports.ofDryRun(tally, damaged, notes);
         }
-        progress.end();
-        List<String> notes = new ArrayList<>();
-        Expiry expiry = new Expiry(source.meta(), System.currentTimeMillis());
-        tally.forEach((name, days) -> expiry.note(name, days).ifPresent(notes::add));
-        return Reports.ofDryRun(tally, damaged, notes);
     }
 
     private ImportReport bring(List<History.StoredShard> shards, ImportProgress progress)
@@ -95,21 +93,29 @@ public final class HistoryImport {
         Set<Long> numbers =
                 shards.stream().map(History.StoredShard::number).collect(Collectors.toSet());
         source.meta().ifPresent(of -> GroupCopy.make(of, plan::wants, numbers, plan.meta()));
-        ImportState state = ImportState.open(plan.state());
-        shards.forEach(shard -> state.check(shard.number(), shard.bytes()));
-        damaged = state.damaged();
-        List<String> refused = send(shards, state, progress);
-        List<String> notes = new ArrayList<>();
-        if (metadata.isPresent()) {
-            metadata.get().rest();
-            notes.addAll(metadata.get().notes());
+        try (ImportState state = ImportState.open(plan.state())) {
+            for (History.StoredShard shard : shards) {
+                state.check(shard.number(), shard.bytes());
+            }
+            damaged = state.damaged();
+            List<String> refused = send(shards, state, progress);
+            List<String> notes = new ArrayList<>();
+            if (metadata.isPresent()) {
+                metadata.get().rest();
+                notes.addAll(metadata.get().notes());
+            }
+            Expiry expiry = new Expiry(plan.meta().image(), System.currentTimeMillis());
+            ImportReport report =
+                    Reports.of(
+                            state.tally(),
+                            new Comparison(statements),
+                            expiry,
+                            damaged,
+                            refused,
+                            notes);
+            state.forget();
+            return report;
         }
-        Expiry expiry = new Expiry(plan.meta().image(), System.currentTimeMillis());
-        ImportReport report =
-                Reports.of(
-                        state.tally(), new Comparison(statements), expiry, damaged, refused, notes);
-        state.forget();
-        return report;
     }
 
     /**
@@ -131,29 +137,26 @@ public final class HistoryImport {
                     progress.pass(shard.bytes());
                     continue;
                 }
-                read(shard, sender, progress);
+                read(shard, sender, state.tally(), progress);
                 read.put(shard.number(), shard.bytes());
                 if (shard.bytes() >= LARGE_SHARD_BYTES) {
-                    noteAll(sender, sent, state);
+                    noteAll(sender, state);
                     sent = Optional.empty();
                     continue;
                 }
                 if (sent.isPresent() && sender.isStored(sent.get().mark)) {
-                    long begun = System.nanoTime();
-                    state.noteRefused(sender.refusals());
-                    state.finished(sent.get().shards, sent.get().tally);
-                    long end = System.nanoTime();
-                    next = end + Math.max(NOTE.toNanos(), NOTE_PARTS * (end - begun));
+                    note(sent.get(), sender, state);
+                    next = System.nanoTime() + NOTE.toNanos();
                     sent = Optional.empty();
                 }
                 if (sent.isEmpty() && System.nanoTime() > next) {
-                    sent = Optional.of(sent(sender));
+                    sent = Optional.of(sent(sender, state));
                 }
             }
-            noteAll(sender, sent, state);
-            tally = state.tally(); // what follows is compared, and never noted as done
-            for (History.StoredShard shard : written.get(true)) {
-                read(shard, sender, progress);
+            noteAll(sender, state);
+            for (History.StoredShard shard :
+                    written.get(true)) { // compared, and never noted as done
+                read(shard, sender, state.tally(), progress);
             }
             sender.finish();
             state.noteRefused(sender.refusals());
@@ -164,26 +167,24 @@ public final class HistoryImport {
     }
 
     /** Waits until all that was read is stored. */
-    private void noteAll(LineSender sender, Optional<Sent> earlier, ImportState state)
-            throws IOException {
-        Sent rest = sent(sender);
+    private void noteAll(LineSender sender, ImportState state) throws IOException {
+        Sent all = sent(sender, state);
         sender.finish();
+        note(all, sender, state);
+    }
+
+    private static void note(Sent stored, LineSender sender, ImportState state) throws IOException {
         state.noteRefused(sender.refusals());
-        if (earlier.isPresent()) {
-            state.finished(earlier.get().shards, earlier.get().tally);
-        }
-        state.finished(rest.shards, rest.tally);
+        state.finished(stored.shards, stored.tally);
     }
 
-    /** All that was read and is not noted. */
-    private Sent sent(LineSender sender) throws IOException {
-        Sent sent = new Sent(sender.mark(), read, tally);
-        read = new TreeMap<>();
-        tally = new Tally();
-        return sent;
+    /** All that was read. */
+    private Sent sent(LineSender sender, ImportState state) throws IOException {
+        return new Sent(sender.mark(), Map.copyOf(read), state.tally().flush());
     }
 
-    private void read(History.StoredShard shard, PointSink sink, ImportProgress progress)
+    private void read(
+            History.StoredShard shard, PointSink sink, Tally tally, ImportProgress progress)
             throws IOException {
         ReadObserver observer =
                 new ReadObserver() {

@@ -78,7 +78,9 @@ public record ImportReport(
         if (more > 0) {
             terminal.print(
                     Units.count(more, "day")
-                            + " have more here than there: something else has written to them.");
+                            + (more == 1 ? " has" : " have")
+                            + " more here than there: something else has written to "
+                            + (more == 1 ? "it." : "them."));
         }
         String all =
                 Units.count(values, "value") + " of " + Units.count(measurements, "measurement");

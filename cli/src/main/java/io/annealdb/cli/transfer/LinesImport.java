@@ -32,7 +32,6 @@ public final class LinesImport {
     private final long bytes;
     private Set<String> bad = new LinkedHashSet<>();
     private final Set<String> notes = new LinkedHashSet<>();
-    private Tally tally = new Tally();
 
     /**
      * @param name of the file, for people
@@ -47,20 +46,27 @@ public final class LinesImport {
 
     public ImportReport run() throws IOException {
         if (plan.dryRun()) {
-            read(new Reader(null, null, null));
-            return Reports.ofDryRun(tally, bad, List.copyOf(notes));
+            try (TallyFile tally = TallyFile.temporary(plan.state())) {
+                read(new Reader(null, null, null, tally));
+                return Reports.ofDryRun(tally, bad, List.copyOf(notes));
+            }
         }
         Statements statements = new Statements(plan.nodes());
         if (!plan.withPoints()) {
-            read(new Reader(statements, null, null));
+            read(new Reader(statements, null, null, (name, time) -> new Tally.Day()));
             return Reports.ofMetadata(List.copyOf(notes));
         }
-        ImportState state = ImportState.open(plan.state());
+        try (ImportState state = ImportState.open(plan.state())) {
+            return bring(statements, state);
+        }
+    }
+
+    private ImportReport bring(Statements statements, ImportState state) throws IOException {
         bad = state.damaged();
         try (LineSender sender =
                 new LineSender(
                         plan.http(), plan.nodes(), plan.connections(), plan.bytesPerSecond())) {
-            Reader reader = new Reader(statements, sender, new ResumedSteps(state));
+            Reader reader = new Reader(statements, sender, new ResumedSteps(state), state.tally());
             read(reader);
             reader.note();
         }
@@ -95,16 +101,18 @@ public final class LinesImport {
         private final Statements statements;
         private final LineSender sender;
         private final ResumedSteps steps;
+        private final Tally tally;
         private final ImportProgress progress = new ImportProgress(plan.terminal(), bytes);
 
         /**
          * @param statements null: none is run
          * @param sender null, and steps too: no line is written
          */
-        Reader(Statements statements, LineSender sender, ResumedSteps steps) {
+        Reader(Statements statements, LineSender sender, ResumedSteps steps, Tally tally) {
             this.statements = statements;
             this.sender = sender;
             this.steps = steps;
+            this.tally = tally;
         }
 
         @Override
@@ -132,12 +140,11 @@ public final class LinesImport {
             }
             byte[] text = lines.toBytes();
             if (steps == null || !steps.isStored(database, policy, text)) {
-                long before = tally.values();
-                count(database, policy, text);
+                long values = count(database, policy, text, tally);
                 if (sender != null) {
                     sender.take(database, policy, lines);
                 }
-                progress.sent(name, tally.values() - before);
+                progress.sent(name, values);
             }
             if (steps != null && steps.isStepFull()) {
                 note();
@@ -146,8 +153,7 @@ public final class LinesImport {
 
         void note() throws IOException {
             sender.finish();
-            steps.endStep(tally, sender.refusals());
-            tally = new Tally();
+            steps.endStep(sender.refusals());
         }
     }
 
@@ -168,7 +174,9 @@ public final class LinesImport {
                 || plan.wants(create.database());
     }
 
-    private void count(String database, String policy, byte[] lines) {
+    /** Adds lines to a tally; how many values they have. */
+    private long count(String database, String policy, byte[] lines, Tally tally)
+            throws IOException {
         ParsedLines parsed =
                 LineProtocol.parse(lines, lines.length, Precision.NANOSECOND, System.nanoTime());
         parsed.errors().stream().limit(BAD_LINES_MAX - bad.size()).forEach(bad::add);
@@ -187,5 +195,6 @@ public final class LinesImport {
                 day.add(type, rows.bits(row, column));
             }
         }
+        return rows.valueCount();
     }
 }

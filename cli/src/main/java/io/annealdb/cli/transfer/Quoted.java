@@ -15,4 +15,9 @@ final class Quoted {
     private static String escaped(String text) {
         return text.replace("\\", "\\\\").replace("\n", "\\n");
     }
+
+    /** What stands before the dot of a measurement; an empty policy is the default one. */
+    static String policy(String database, String policy) {
+        return name(database) + "." + (policy.isEmpty() ? "" : name(policy));
+    }
 }

@@ -63,15 +63,12 @@ public record Renamed(History history, String from, String to) implements Histor
         @Override
         public void read(PointSink sink, Tally tally, ReadObserver observer, int batchBytes)
                 throws IOException {
-            Tally own = new Tally();
-            shard.read(new Relabeled(sink, database), own, observer, batchBytes);
-            own.forEach((name, days) ->
-                    days.forEach((number, day) ->
+            Tally renamed =
+                    (name, time) ->
                             tally.day(
-                                            new Tally.Name(
-                                                    database, name.policy(), name.measurement()),
-                                            number * Tally.DAY)
-                                    .add(day)));
+                                    new Tally.Name(database, name.policy(), name.measurement()),
+                                    time);
+            shard.read(new Relabeled(sink, database), renamed, observer, batchBytes);
         }
     }
 

@@ -5,20 +5,20 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.LongSummaryStatistics;
 
 /** Makes the report of an import. */
 final class Reports {
     private Reports() {}
 
-    static ImportReport ofDryRun(Tally tally, Collection<String> damaged, List<String> notes) {
-        AtomicLong measurements = new AtomicLong();
-        tally.forEach((name, days) -> measurements.incrementAndGet());
+    static ImportReport ofDryRun(TallyFile tally, Collection<String> damaged, List<String> notes)
+            throws IOException {
+        LongSummaryStatistics values =
+                tally.sorted().mapToLong(Tally.Measurement::values).summaryStatistics();
         return new ImportReport(
                 false,
-                measurements.get(),
-                tally.values(),
+                values.getCount(),
+                values.getSum(),
                 List.copyOf(damaged),
                 List.of(),
                 List.of(),
@@ -34,64 +34,44 @@ final class Reports {
     }
 
     static ImportReport of(
-            Tally tally,
+            TallyFile tally,
             Comparison comparison,
             Expiry expiry,
             Collection<String> damaged,
             List<String> refused,
             List<String> notes)
             throws IOException {
-        List<Comparison.Difference> differences = new ArrayList<>(comparison.of(tally));
         List<String> refusals = new ArrayList<>(refused);
+        // Where all may have expired, nobody may take that for a success.
+        boolean anyKept =
+                tally.sorted()
+                        .anyMatch(each -> !expiry.touches(each.name(), each.days().lastKey()));
+        boolean refusedAsOld = anyKept && refusals.removeIf(LineSender::isOfExpiry);
+        // The day on which a policy begins has expired in part, and only a refusal tells of that.
+        int margin = refusedAsOld ? 0 : 1;
+        Findings findings =
+                new Findings(day ->
+                        anyKept && expiry.touches(day.name(), day.day().toEpochDay() + margin));
+        LongSummaryStatistics values = new LongSummaryStatistics();
+        comparison
+                .of(tally.sorted().peek(each -> values.accept(each.values())))
+                .forEach(findings::add);
+
         List<String> all = new ArrayList<>(notes);
-        long missing = differences.stream().mapToLong(Reports::missingValues).sum();
-        if (isSomethingKept(tally, expiry) && excuse(expiry, differences, refusals)) {
+        if (refusedAsOld || findings.expiredValues() > 0) {
             all.add(
                     "points that are older than their policy keeps them are left out; to get"
                             + " them, give it a longer duration and run this again");
         }
-        List<Comparison.Difference> less =
-                differences.stream()
-                        .filter(each -> each.here().values() <= each.there().values())
-                        .toList();
-        long expired = missing - differences.stream().mapToLong(Reports::missingValues).sum();
         return new ImportReport(
                 true,
-                comparison.measurements(),
-                tally.values() - expired,
+                values.getCount(),
+                values.getSum() - findings.expiredValues(),
                 List.copyOf(damaged),
                 refusals,
-                less.stream().limit(ImportReport.DAYS_MAX).map(ImportReport.Day::of).toList(),
-                less.size(),
-                differences.size() - less.size(),
+                findings.firstMissing(),
+                findings.missingDays(),
+                findings.daysWithMore(),
                 all);
-    }
-
-    /** Where all may have expired, nobody may take that for a success. */
-    private static boolean isSomethingKept(Tally tally, Expiry expiry) {
-        AtomicBoolean kept = new AtomicBoolean();
-        tally.forEach((name, days) -> {
-            if (!days.isEmpty() && !expiry.touches(name, days.lastKey())) {
-                kept.set(true);
-            }
-        });
-        return kept.get();
-    }
-
-    private static long missingValues(Comparison.Difference day) {
-        return Math.max(0, day.there().values() - day.here().values());
-    }
-
-    /** Takes out what is missing since it has expired; false if there is none. */
-    private static boolean excuse(
-            Expiry expiry, List<Comparison.Difference> differences, List<String> refusals) {
-        boolean refused = refusals.removeIf(LineSender::isOfExpiry);
-        // The day on which a policy begins has expired in part, and only a refusal tells of that.
-        int margin = refused ? 0 : 1;
-        boolean fewer =
-                differences.removeIf(day ->
-                        missingValues(day) > 0
-                                && expiry.touches(day.name(), day.day().toEpochDay() + margin));
-        return refused || fewer;
     }
 }

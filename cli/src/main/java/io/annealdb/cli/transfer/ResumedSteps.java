@@ -1,6 +1,5 @@
 package io.annealdb.cli.transfer;
 
-import io.annealdb.transfer.lines.Tally;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -26,7 +25,7 @@ final class ResumedSteps {
     }
 
     /** Takes the next batch; whether it is to be passed over. */
-    boolean isStored(String database, String policy, byte[] lines) {
+    boolean isStored(String database, String policy, byte[] lines) throws IOException {
         checksum.update((database + "\n" + policy + "\n").getBytes(StandardCharsets.UTF_8));
         checksum.update(lines);
         if (batches++ == 0) {
@@ -45,10 +44,9 @@ final class ResumedSteps {
     /**
      * All batches so far are stored, or were passed over.
      *
-     * @param stored what those of this step hold that this run has sent
      * @throws IOException if those that were passed over are not those that were stored
      */
-    void endStep(Tally stored, List<String> refusals) throws IOException {
+    void endStep(List<String> refusals) throws IOException {
         state.noteRefused(refusals);
         long content = first << Integer.SIZE | checksum.getValue();
         if (state.contentOf(step).orElse(content) != content) {
@@ -58,7 +56,7 @@ final class ResumedSteps {
                             + " on. Run this again: it begins anew.");
         }
         if (batches > 0 && !state.isDone(step)) {
-            state.finished(Map.of(step, content), stored);
+            state.finished(Map.of(step, content), state.tally().flush());
         }
         step++;
         batches = 0;

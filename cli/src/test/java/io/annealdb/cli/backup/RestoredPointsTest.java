@@ -11,6 +11,7 @@ import io.annealdb.points.SeriesKey;
 import io.annealdb.points.line.LineBuffer;
 import io.annealdb.points.line.LineProtocol;
 import io.annealdb.points.line.Precision;
+import io.annealdb.transfer.lines.MemoryTally;
 import io.annealdb.transfer.lines.PointSink;
 import io.annealdb.transfer.lines.Tally;
 import java.io.IOException;
@@ -38,7 +39,7 @@ class RestoredPointsTest {
     private record Place(SeriesKey series, long time, String field) {}
 
     private final Random random = new Random(1);
-    private final Tally tally = new Tally();
+    private final MemoryTally tally = new MemoryTally();
     private final Map<Place, FieldValue> received = new HashMap<>();
     private final List<Rows> asRows = new ArrayList<>();
     private long valuesAsLines;
@@ -140,7 +141,8 @@ class RestoredPointsTest {
 
         assertThat(received).isEqualTo(values);
         Map<Long, Long> counted = new TreeMap<>();
-        tally.forEach((name, days) -> days.forEach((day, sum) -> counted.put(day, sum.values())));
+        tally.sorted()
+                .forEach(each -> each.days().forEach((day, sum) -> counted.put(day, sum.values())));
         assertThat(counted).isEqualTo(byDay);
     }
 
@@ -159,6 +161,8 @@ class RestoredPointsTest {
         restore(true, List.of(run("a", 1_000, false)));
 
         assertThat(asRows).isEmpty();
-        assertThat(valuesAsLines).isEqualTo(tally.values()).isPositive();
+        assertThat(valuesAsLines)
+                .isEqualTo(tally.sorted().mapToLong(Tally.Measurement::values).sum())
+                .isPositive();
     }
 }

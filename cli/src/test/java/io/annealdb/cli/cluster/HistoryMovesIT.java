@@ -106,6 +106,49 @@ class HistoryMovesIT {
         }
     }
 
+    @Test
+    void yearsOfMeasurementsAreComparedByDayWhateverLimitsRows() throws Exception {
+        long day = Duration.ofDays(1).toNanos();
+        var lines = new StringBuilder();
+        for (int number = 0; number < 700; number++) {
+            for (int measurement = 0; measurement < 200; measurement++) {
+                lines.append(
+                        "m"
+                                + measurement
+                                + " f"
+                                + measurement % 3
+                                + "="
+                                + number
+                                + " "
+                                + number * day
+                                + "\n");
+            }
+        }
+        // Another type in another shard, and a point that stands twice.
+        lines.append("m1 f1=\"text\" " + 9_000 * day + "\nm7 f1=5 " + 5 * day + "\n");
+        String file = Files.writeString(dir.resolve("years.lp"), lines).toString();
+        try (var cluster =
+                DevCluster.start(dir.resolve("cluster"), 1, 1, "--set", "http.max-row-limit=100")) {
+            cluster.query(1, "", "CREATE DATABASE years");
+            cluster.mustWrite(1, "years", "all", "m9,other=writer f0=1 " + 699 * day);
+
+            var run =
+                    cluster.run(
+                            "import",
+                            file,
+                            "--db",
+                            "years",
+                            "--state",
+                            dir.resolve("state").toString());
+
+            assertThat(run.exitCode()).isOne();
+            assertThat(run.out())
+                    .containsPattern("years.m7 +1970-01-06 +2 +1\n1 day has more here")
+                    .containsOnlyOnce("years.m")
+                    .contains("140,002 values of 200 measurements were read");
+        }
+    }
+
     private void partsAreNotTakenForOneAnother(DevCluster cluster, String state) {
         String parts = dir.resolve("parts").toString();
         cluster.query(1, "", "CREATE DATABASE lab WITH REPLICATION 3 NAME raw");

@@ -9,6 +9,7 @@ import io.annealdb.points.Rows;
 import io.annealdb.points.Shape;
 import io.annealdb.points.line.LineBuffer;
 import io.annealdb.points.line.LineWriter;
+import io.annealdb.transfer.lines.MemoryTally;
 import io.annealdb.transfer.lines.PointSink;
 import io.annealdb.transfer.lines.Tally;
 import java.io.ByteArrayInputStream;
@@ -40,7 +41,7 @@ class AnswerRowsTest {
             """;
 
     private final List<String> lines = new ArrayList<>();
-    private final Tally tally = new Tally();
+    private final MemoryTally tally = new MemoryTally();
 
     private final PointSink sink =
             new PointSink() {
@@ -90,7 +91,7 @@ class AnswerRowsTest {
         String floats = CHUNK.replace("[3,false,2,", "[3,false,2.0,");
         assertThat(read(twice(packed(floats)), 1)).isEqualTo(2);
         assertThat(lines).containsExactly(first, second, first, second);
-        assertThat(tally.values()).isEqualTo(32);
+        assertThat(tally.sorted().mapToLong(Tally.Measurement::values).sum()).isEqualTo(32);
     }
 
     @Test

@@ -3,8 +3,8 @@ package io.annealdb.cli.transfer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.annealdb.transfer.lines.Tally;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -17,13 +17,18 @@ class ResumedStepsTest {
 
     /** Two steps and a half, of which one batch is changed; how many batches it sends. */
     private int sent(int changed) throws IOException {
-        ResumedSteps steps = new ResumedSteps(ImportState.open(folder.resolve("state")));
+        try (var state = ImportState.open(folder.resolve("state"))) {
+            return sent(new ResumedSteps(state), changed);
+        }
+    }
+
+    private static int sent(ResumedSteps steps, int changed) throws IOException {
         int sent = 0;
         for (int batch = 0; batch < 160; batch++) {
             byte[] lines = {(byte) batch, (byte) (batch == changed ? 1 : 0)};
             sent += steps.isStored("db", "", lines) ? 0 : 1;
             if (steps.isStepFull()) {
-                steps.endStep(new Tally(), batch < 64 ? List.of("conflict") : List.of());
+                steps.endStep(batch < 64 ? List.of("conflict") : List.of());
             }
         }
         return sent;
@@ -44,7 +49,7 @@ class ResumedStepsTest {
     @Test
     void aChangeInWhatWasPassedOverEndsTheRunAndTheNextBeginsAnew() throws IOException {
         for (int changed : new int[] {1, 63, 64, 100}) {
-            ImportState.open(folder.resolve("state")).forget();
+            Files.deleteIfExists(folder.resolve("state"));
             sent(NONE);
 
             assertThatThrownBy(() -> sent(changed)).hasMessageContaining("Run this again");
@@ -55,6 +60,8 @@ class ResumedStepsTest {
     @Test
     void whatWasRefusedInAStepThatIsPassedOverIsStillReported() throws IOException {
         sent(NONE);
-        assertThat(ImportState.open(folder.resolve("state")).refused()).containsExactly("conflict");
+        try (var state = ImportState.open(folder.resolve("state"))) {
+            assertThat(state.refused()).containsExactly("conflict");
+        }
     }
 }

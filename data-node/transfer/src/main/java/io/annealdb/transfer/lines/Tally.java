@@ -2,21 +2,23 @@ package io.annealdb.transfer.lines;
 
 import io.annealdb.points.FieldType;
 import io.annealdb.points.SeriesColumns;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.function.BiConsumer;
+import java.io.IOException;
+import java.util.NavigableMap;
 
 /** How many values there are of each measurement and day, and what the numbers come to. */
-public final class Tally {
-    public static final long DAY = 86_400_000_000_000L;
+public interface Tally {
+    long DAY = 86_400_000_000_000L;
 
     /**
      * A measurement.
      *
      * @param policy of the database, "" for the default one
      */
-    public record Name(String database, String policy, String measurement)
-            implements Comparable<Name> {
+    record Name(String database, String policy, String measurement) implements Comparable<Name> {
+        public boolean hasPolicyOf(Name other) {
+            return database.equals(other.database) && policy.equals(other.policy);
+        }
+
         @Override
         public int compareTo(Name other) {
             int order = database.compareTo(other.database);
@@ -26,7 +28,7 @@ public final class Tally {
     }
 
     /** What a day comes to. */
-    public static final class Day {
+    final class Day {
         private long values;
         private double sum;
         private double size;
@@ -86,18 +88,24 @@ public final class Tally {
         }
     }
 
-    private final Map<Name, TreeMap<Long, Day>> days = new TreeMap<>();
-
-    /** The day of a time, to be added to. */
-    public Day day(Name name, long time) {
-        return days.computeIfAbsent(name, n -> new TreeMap<>())
-                .computeIfAbsent(Math.floorDiv(time, DAY), d -> new Day());
+    /**
+     * Days of a measurement.
+     *
+     * @param days by their number since 1970; not empty
+     */
+    record Measurement(Name name, NavigableMap<Long, Day> days) {
+        public long values() {
+            return days.values().stream().mapToLong(Day::values).sum();
+        }
     }
+
+    /** The day of a time, to be added to until the next call. */
+    Day day(Name name, long time) throws IOException;
 
     /**
      * @param run ascending by time
      */
-    public void add(Name name, SeriesColumns run) {
+    default void add(Name name, SeriesColumns run) throws IOException {
         long[] times = run.times();
         for (int from = 0; from < times.length; ) {
             long number = Math.floorDiv(times[from], DAY);
@@ -108,22 +116,5 @@ public final class Tally {
             day(name, times[from]).add(run.columns(), from, to);
             from = to;
         }
-    }
-
-    public void add(Tally other) {
-        other.forEach(
-                (name, some) -> some.forEach((number, day) -> day(name, number * DAY).add(day)));
-    }
-
-    /** By number of the day since 1970. */
-    public void forEach(BiConsumer<Name, TreeMap<Long, Day>> visitor) {
-        days.forEach(visitor);
-    }
-
-    public long values() {
-        return days.values().stream()
-                .flatMap(some -> some.values().stream())
-                .mapToLong(Day::values)
-                .sum();
     }
 }

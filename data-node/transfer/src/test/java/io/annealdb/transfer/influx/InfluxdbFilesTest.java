@@ -10,6 +10,7 @@ import io.annealdb.points.line.LineBuffer;
 import io.annealdb.proto.influx.InfluxDatabase;
 import io.annealdb.proto.influx.InfluxMetaData;
 import io.annealdb.transfer.lines.History;
+import io.annealdb.transfer.lines.MemoryTally;
 import io.annealdb.transfer.lines.PointSink;
 import io.annealdb.transfer.lines.ReadObserver;
 import io.annealdb.transfer.lines.Tally;
@@ -42,7 +43,7 @@ class InfluxdbFilesTest {
     @TempDir Path dir;
 
     private final List<String> damaged = new ArrayList<>();
-    private final Tally tally = new Tally();
+    private final MemoryTally tally = new MemoryTally();
 
     private static InputStream resource(String name) throws IOException {
         return new GZIPInputStream(
@@ -141,7 +142,8 @@ class InfluxdbFilesTest {
         unpack("folder.tar.gz");
         Set<String> expected = answered();
         assertThat(read(InfluxFolder.at(dir).orElseThrow())).isEqualTo(expected);
-        assertThat(tally.values()).isEqualTo(expected.size());
+        assertThat(tally.sorted().mapToLong(Tally.Measurement::values).sum())
+                .isEqualTo(expected.size());
         assertThat(damaged).isEmpty();
     }
 

@@ -1,7 +1,6 @@
 package io.annealdb.cli.connect;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.MappingIterator;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.InputStream;
@@ -92,11 +91,6 @@ public final class InfluxHttp {
             return JSON.readTree(body);
         }
 
-        /** Of a query with {@code chunked=true}. */
-        public MappingIterator<JsonNode> chunks() throws IOException {
-            return JSON.readerFor(JsonNode.class).readValues(body);
-        }
-
         /** The error of the request, or of its first statement that has one; empty if none has. */
         public String error() throws IOException {
             return body.isBlank() ? isOk() ? "" : "HTTP " + status : error(json());
@@ -104,17 +98,23 @@ public final class InfluxHttp {
 
         /** The same of a body that was read already. */
         public String error(JsonNode json) {
-            String whole = json.path("error").asText("");
-            if (!whole.isEmpty()) {
-                return whole;
-            }
-            for (JsonNode result : json.path("results")) {
-                if (result.has("error")) {
-                    return result.path("error").asText();
-                }
-            }
-            return isOk() ? "" : "HTTP " + status;
+            String error = errorIn(json);
+            return !error.isEmpty() || isOk() ? error : "HTTP " + status;
         }
+    }
+
+    /** Of an answer or a chunk, or of its first statement that has one; empty if none has. */
+    public static String errorIn(JsonNode json) {
+        String whole = json.path("error").asText("");
+        if (!whole.isEmpty()) {
+            return whole;
+        }
+        for (JsonNode result : json.path("results")) {
+            if (result.has("error")) {
+                return result.path("error").asText();
+            }
+        }
+        return "";
     }
 
     /**

@@ -154,23 +154,19 @@ final class Comparison {
     }
 
     private Map<Row, Tally.Day> ask(String influxQl) {
-        Map<Row, Tally.Day> days = new HashMap<>();
         try {
-            statements.runChunked(
-                    influxQl,
-                    (statement, series) -> {
-                        String measurement = series.path("name").asText();
-                        for (JsonNode row : series.path("values")) {
-                            long day = Math.floorDiv(row.path(0).asLong(), Tally.DAY);
-                            days.put(
-                                    new Row(statement, measurement, day),
-                                    day(series.path("columns"), row));
-                        }
-                    });
+            return statements.collect(influxQl, HashMap::new, Comparison::addRows);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return days;
+    }
+
+    private static void addRows(Map<Row, Tally.Day> days, int statement, JsonNode series) {
+        String measurement = series.path("name").asText();
+        for (JsonNode row : series.path("values")) {
+            long day = Math.floorDiv(row.path(0).asLong(), Tally.DAY);
+            days.put(new Row(statement, measurement, day), day(series.path("columns"), row));
+        }
     }
 
     private static Tally.Day day(JsonNode columns, JsonNode row) {

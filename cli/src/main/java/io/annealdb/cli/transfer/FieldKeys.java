@@ -23,20 +23,19 @@ record FieldKeys(List<Key> keys) {
     static Map<String, FieldKeys> of(Statements statements, String database, String policy)
             throws IOException {
         Interner<FieldKeys> known = Interners.newWeakInterner();
-        Map<String, FieldKeys> all = new HashMap<>();
-        statements.runChunked(
+        return statements.<Map<String, FieldKeys>>collect(
                 "SHOW FIELD KEYS ON "
                         + Quoted.name(database)
                         + " FROM "
                         + Quoted.policy(database, policy)
                         + "./.*/",
-                (_, series) ->
+                HashMap::new,
+                (all, _, series) ->
                         all.compute(
                                 series.path("name").asText(),
                                 (_, before) ->
                                         known.intern(
                                                 (before == null ? NONE : before).with(series))));
-        return all;
     }
 
     private FieldKeys with(JsonNode series) {

@@ -60,11 +60,12 @@ public final class RaftLog implements Closeable {
 
     /**
      * @param snapshotEntries a snapshot after so many entries
-     * @param segmentBytesMax of a file of the log; only whole files that a snapshot covers are cut
+     * @param segmentBytesMax of a file of the log; only whole files that a snapshot covers are cut.
+     *     Until then their entries are on the heap too, at seven times their size
      * @param patience how long a call waits for a leader: longer than an election takes
      */
     public record Tuning(long snapshotEntries, long segmentBytesMax, Duration patience) {
-        public static final Tuning DEFAULT = new Tuning(5_000, 8 << 20, Duration.ofSeconds(6));
+        public static final Tuning DEFAULT = new Tuning(5_000, 1 << 20, Duration.ofSeconds(6));
     }
 
     /** A member of the log: its name, and where the others reach it. */

@@ -108,11 +108,11 @@ final class WindowRanges {
     }
 
     private long ownValues(int firstWindow, int lastWindow) throws IOException {
-        StampSums.Scope scope = StampSums.Scope.ofWindows(firstWindow, lastWindow, buckets, 0);
+
         DigestGrid own = snapshot.digest();
         return IntStream.range(0, GridGeometry.BUCKETS)
-                .filter(scope::contains)
-                .mapToLong(bucket -> scope.sumOf(bucket, own).values())
+                .filter(bucket -> (buckets >>> bucket & 1) != 0)
+                .mapToLong(bucket -> own.bucketSum(bucket, firstWindow, lastWindow).values())
                 .sum();
     }
 

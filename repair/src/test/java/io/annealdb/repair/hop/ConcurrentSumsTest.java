@@ -6,21 +6,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
 import com.google.common.reflect.Reflection;
-import io.annealdb.points.NodeId;
-import io.annealdb.repair.compare.HopMonitor;
 import io.annealdb.repair.compare.ReplicaSnapshot;
 import io.annealdb.repair.compare.ShardReplica;
 import io.annealdb.repair.compare.Successor;
-import io.annealdb.repair.compare.Throttle;
 import io.annealdb.repair.hop.RegularReplica.Collector;
 import io.annealdb.repair.hop.RegularReplica.Pair;
 import io.annealdb.repair.job.HopReport;
-import io.annealdb.repair.ring.Hop;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
-import java.time.Instant;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -110,17 +104,7 @@ class ConcurrentSumsTest {
                             }
                         });
         LocalSuccessor successor = new LocalSuccessor(theirs, _ -> {}, () -> {});
-        HopReport report =
-                new HopSource(
-                                new Hop(new NodeId(1), new NodeId(2)),
-                                source,
-                                answeringLate(successor),
-                                Throttle.NONE,
-                                InstantSource.fixed(Instant.EPOCH),
-                                HopMonitor.SILENT,
-                                slicing,
-                                PayloadMeter.POINTS_MAX)
-                        .run();
+        HopReport report = TestHops.source(source, answeringLate(successor), slicing).run();
         assertThat(underWay).as("a question is left under way").isFalse();
         assertThat(report.metadataBytes()).isEqualTo(successor.messageBytes);
         return report;

@@ -3,19 +3,13 @@ package io.annealdb.repair.hop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.annealdb.points.FieldType;
-import io.annealdb.points.NodeId;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.Shape;
 import io.annealdb.points.Stamp;
-import io.annealdb.repair.compare.HopMonitor;
-import io.annealdb.repair.compare.Throttle;
 import io.annealdb.repair.hop.ModelReplica.Held;
 import io.annealdb.repair.hop.ModelReplica.Place;
 import io.annealdb.repair.job.HopReport;
-import io.annealdb.repair.ring.Hop;
 import java.io.IOException;
-import java.time.Instant;
-import java.time.InstantSource;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -47,15 +41,7 @@ class LongStringsTest {
     }
 
     private HopReport hop() throws IOException {
-        HopReport report =
-                new HopSource(
-                                new Hop(new NodeId(1), new NodeId(2)),
-                                source,
-                                LocalSuccessor.of(successor),
-                                Throttle.NONE,
-                                InstantSource.fixed(Instant.EPOCH),
-                                HopMonitor.SILENT)
-                        .run();
+        HopReport report = TestHops.source(source, LocalSuccessor.of(successor)).run();
         long most = LeafReader.LEAF_TEXT_BYTES_MAX + TEXT_BYTES;
         assertThat(source.textBytesAtOnce()).isPositive().isLessThanOrEqualTo(most);
         assertThat(successor.textBytesAtOnce()).isLessThanOrEqualTo(most);

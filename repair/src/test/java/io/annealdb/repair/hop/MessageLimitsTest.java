@@ -3,21 +3,15 @@ package io.annealdb.repair.hop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.annealdb.points.FieldType;
-import io.annealdb.points.NodeId;
 import io.annealdb.points.SeriesKey;
 import io.annealdb.points.Shape;
 import io.annealdb.points.Stamp;
 import io.annealdb.points.digest.GridGeometry;
 import io.annealdb.points.digest.ItemHash;
-import io.annealdb.repair.compare.HopMonitor;
-import io.annealdb.repair.compare.Throttle;
 import io.annealdb.repair.hop.ModelReplica.Held;
 import io.annealdb.repair.hop.ModelReplica.Place;
 import io.annealdb.repair.job.HopReport;
-import io.annealdb.repair.ring.Hop;
 import java.io.IOException;
-import java.time.Instant;
-import java.time.InstantSource;
 import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
@@ -33,14 +27,7 @@ class MessageLimitsTest {
     private final LocalSuccessor successor = LocalSuccessor.of(target);
 
     private HopReport hop() throws IOException {
-        return new HopSource(
-                        new Hop(new NodeId(1), new NodeId(2)),
-                        source,
-                        successor,
-                        Throttle.NONE,
-                        InstantSource.fixed(Instant.EPOCH),
-                        HopMonitor.SILENT)
-                .run();
+        return TestHops.source(source, successor).run();
     }
 
     private static Place place(SeriesKey series, long time, String field) {

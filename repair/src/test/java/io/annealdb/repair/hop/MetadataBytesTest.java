@@ -4,17 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.annealdb.points.NodeId;
 import io.annealdb.points.digest.CellSet;
-import io.annealdb.repair.compare.HopMonitor;
-import io.annealdb.repair.compare.Throttle;
 import io.annealdb.repair.hop.RegularReplica.Collector;
 import io.annealdb.repair.hop.RegularReplica.Pair;
 import io.annealdb.repair.job.HopPhase;
 import io.annealdb.repair.job.HopReport;
-import io.annealdb.repair.ring.Hop;
 import io.annealdb.repair.ring.RingOrder;
 import java.io.IOException;
-import java.time.Instant;
-import java.time.InstantSource;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -34,15 +29,7 @@ class MetadataBytesTest {
 
     private static HopReport hop(RegularReplica from, RegularReplica to) throws IOException {
         LocalSuccessor successor = new LocalSuccessor(to, rows -> {}, () -> {});
-        HopReport report =
-                new HopSource(
-                                new Hop(new NodeId(1), new NodeId(2)),
-                                from,
-                                successor,
-                                Throttle.NONE,
-                                InstantSource.fixed(Instant.EPOCH),
-                                HopMonitor.SILENT)
-                        .run();
+        HopReport report = TestHops.source(from, successor).run();
         assertThat(report.metadataBytes()).isEqualTo(successor.messageBytes);
         return report;
     }

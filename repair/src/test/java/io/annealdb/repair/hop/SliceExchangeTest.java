@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.annealdb.points.Delete;
 import io.annealdb.points.FieldType;
-import io.annealdb.points.NodeId;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.points.Shape;
 import io.annealdb.points.digest.GridGeometry;
@@ -13,19 +12,14 @@ import io.annealdb.points.digest.SettledCells;
 import io.annealdb.points.digest.ShardRoot;
 import io.annealdb.points.digest.SliceSet;
 import io.annealdb.repair.compare.DifferenceListener;
-import io.annealdb.repair.compare.HopMonitor;
 import io.annealdb.repair.compare.ShardReplica;
-import io.annealdb.repair.compare.Throttle;
 import io.annealdb.repair.job.HopReport;
 import io.annealdb.repair.message.Answer;
 import io.annealdb.repair.message.AnswerCodec;
 import io.annealdb.repair.message.Capability;
 import io.annealdb.repair.message.Question;
 import io.annealdb.repair.message.QuestionCodec;
-import io.annealdb.repair.ring.Hop;
 import java.io.IOException;
-import java.time.Instant;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -45,15 +39,7 @@ class SliceExchangeTest {
     private HopSource source(
             ShardReplica from, LocalSuccessor to, SliceExchange.Thresholds slicing) {
         to.onQuestion = asked -> slicedQuestions += asked instanceof Question.InSlices ? 1 : 0;
-        return new HopSource(
-                new Hop(new NodeId(1), new NodeId(2)),
-                from,
-                to,
-                Throttle.NONE,
-                InstantSource.fixed(Instant.EPOCH),
-                HopMonitor.SILENT,
-                slicing,
-                PayloadMeter.POINTS_MAX);
+        return TestHops.source(from, to, slicing);
     }
 
     /**

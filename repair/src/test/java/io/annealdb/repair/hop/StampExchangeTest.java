@@ -14,7 +14,6 @@ import io.annealdb.points.digest.StampSums;
 import io.annealdb.points.digest.SubcellSet;
 import io.annealdb.repair.compare.HopMonitor;
 import io.annealdb.repair.compare.ReplicaSnapshot;
-import io.annealdb.repair.compare.Throttle;
 import io.annealdb.repair.message.Cell;
 import io.annealdb.repair.message.Question;
 import io.annealdb.repair.ring.Hop;
@@ -66,15 +65,7 @@ class StampExchangeTest {
     private HopSource source(ModelReplica from, LocalSuccessor to, SliceExchange.Thresholds way) {
         to.onQuestion =
                 each -> asked.add(each instanceof Question.InSlices in ? in.question() : each);
-        return new HopSource(
-                new Hop(new NodeId(1), new NodeId(2)),
-                from,
-                to,
-                Throttle.NONE,
-                InstantSource.fixed(Instant.EPOCH),
-                HopMonitor.SILENT,
-                way,
-                PayloadMeter.POINTS_MAX);
+        return TestHops.source(from, to, way);
     }
 
     private long pointsSent(ModelReplica from, ModelReplica to) throws IOException {

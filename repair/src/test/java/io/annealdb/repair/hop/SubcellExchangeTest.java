@@ -3,17 +3,11 @@ package io.annealdb.repair.hop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.annealdb.points.FieldType;
-import io.annealdb.points.NodeId;
 import io.annealdb.points.Shape;
 import io.annealdb.points.digest.GridGeometry;
 import io.annealdb.points.digest.SubcellSet;
-import io.annealdb.repair.compare.HopMonitor;
-import io.annealdb.repair.compare.Throttle;
 import io.annealdb.repair.message.Question;
-import io.annealdb.repair.ring.Hop;
 import java.io.IOException;
-import java.time.Instant;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -62,14 +56,7 @@ class SubcellExchangeTest {
                         narrowed = narrow.subcells();
                     }
                 };
-        new HopSource(
-                        new Hop(new NodeId(1), new NodeId(2)),
-                        source,
-                        to,
-                        Throttle.NONE,
-                        InstantSource.fixed(Instant.EPOCH),
-                        HopMonitor.SILENT)
-                .run();
+        TestHops.source(source, to).run();
         assertThat(successor.root()).isEqualTo(source.root());
     }
 

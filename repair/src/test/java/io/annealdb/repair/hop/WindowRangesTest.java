@@ -4,19 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.annealdb.points.FieldType;
-import io.annealdb.points.NodeId;
 import io.annealdb.points.Shape;
 import io.annealdb.points.digest.ItemHash;
 import io.annealdb.points.digest.StampSums;
-import io.annealdb.repair.compare.HopMonitor;
 import io.annealdb.repair.compare.Successor;
-import io.annealdb.repair.compare.Throttle;
 import io.annealdb.repair.message.Capability;
 import io.annealdb.repair.message.Question;
-import io.annealdb.repair.ring.Hop;
 import java.io.IOException;
-import java.time.Instant;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -76,15 +70,7 @@ class WindowRangesTest {
     }
 
     private HopSource source(ModelReplica from, Successor to, SliceExchange.Thresholds way) {
-        return new HopSource(
-                new Hop(new NodeId(1), new NodeId(2)),
-                from,
-                to,
-                Throttle.NONE,
-                InstantSource.fixed(Instant.EPOCH),
-                HopMonitor.SILENT,
-                way,
-                PayloadMeter.POINTS_MAX);
+        return TestHops.source(from, to, way);
     }
 
     private LocalSuccessor successor(ModelReplica copy) {

@@ -107,8 +107,13 @@ public final class DigestGrid {
 
     /** The sum of a bucket over all windows. */
     public CellDigest bucketSum(int bucket) {
+        return bucketSum(bucket, 0, WINDOWS - 1);
+    }
+
+    /** The same over some windows, the last included. */
+    public CellDigest bucketSum(int bucket, int firstWindow, int lastWindow) {
         CellDigest sum = CellDigest.EMPTY;
-        for (int window = 0; window < WINDOWS; window++) {
+        for (int window = firstWindow; window <= lastWindow; window++) {
             sum = sum.plus(cell(window, bucket));
         }
         return sum;

@@ -51,11 +51,7 @@ public record StampSums(List<Sum> sums, List<Bucket> buckets, long seriesValuesM
 
         /** The sum of a bucket's cells in these windows, with all their slices. */
         public CellDigest sumOf(int bucket, DigestGrid grid) {
-            CellDigest sum = CellDigest.EMPTY;
-            for (int window = firstWindow; window <= lastWindow; window++) {
-                sum = sum.plus(grid.cell(window, bucket));
-            }
-            return sum;
+            return grid.bucketSum(bucket, firstWindow, lastWindow);
         }
 
         public boolean contains(int bucket) {

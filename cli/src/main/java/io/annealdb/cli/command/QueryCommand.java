@@ -1,7 +1,7 @@
 package io.annealdb.cli.command;
 
 import io.annealdb.cli.connect.HttpNodes;
-import io.annealdb.cli.connect.InfluxHttp;
+import io.annealdb.cli.connect.StreamedAnswer;
 import io.annealdb.cli.context.CommandContext;
 import io.annealdb.cli.context.CommandFailure;
 import io.annealdb.cli.context.ExitCode;
@@ -9,6 +9,7 @@ import io.annealdb.cli.report.ResultTable;
 import io.annealdb.points.SavedText;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -58,15 +59,14 @@ final class QueryCommand implements Callable<Integer> {
     }
 
     private int one(HttpNodes nodes, String influxQl) throws IOException {
-        InfluxHttp.Answer answer = ask(nodes, influxQl);
-        String error = answer.error();
-        if (!error.isEmpty() && !answer.json().has("results")) {
-            throw CommandFailure.failed(error);
-        }
-        if (output.isJson()) {
-            context.terminal().print(answer.body().strip());
-        } else {
-            ResultTable.print(answer.json(), context.terminal());
+        String error;
+        try (StreamedAnswer answer = ask(nodes, influxQl)) {
+            error =
+                    output.isJson()
+                            ? answer.read((_, _) -> {}, context.terminal().out())
+                            : answer.read(
+                                    new ResultTable(context.terminal()),
+                                    OutputStream.nullOutputStream());
         }
         if (!error.isEmpty()) {
             throw CommandFailure.failed(error);
@@ -99,12 +99,12 @@ final class QueryCommand implements Callable<Integer> {
         }
     }
 
-    private InfluxHttp.Answer ask(HttpNodes nodes, String influxQl) throws IOException {
+    private StreamedAnswer ask(HttpNodes nodes, String influxQl) throws IOException {
         Map<String, String> parameters = new LinkedHashMap<>();
         database.ifPresent(name -> parameters.put("db", name));
         if (local) {
             parameters.put("replica", "local");
         }
-        return nodes.query(influxQl, parameters);
+        return nodes.open(influxQl, parameters);
     }
 }

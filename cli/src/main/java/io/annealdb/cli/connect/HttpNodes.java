@@ -65,20 +65,23 @@ public final class HttpNodes {
     /** As {@link InfluxHttp#query}, through the first node that answers. */
     public InfluxHttp.Answer query(String influxQl, Map<String, String> parameters)
             throws IOException {
-        return ask((client, address) -> client.query(address, influxQl, parameters));
+        return ask(address -> http.query(address, influxQl, parameters));
     }
 
-    /** What may be asked of one node after the other. */
-    public interface Request<T> {
-        T to(InfluxHttp http, String address) throws IOException;
+    /** As {@link InfluxHttp#open}, through the first node that answers. */
+    public StreamedAnswer open(String influxQl, Map<String, String> parameters) throws IOException {
+        return ask(address -> http.open(address, influxQl, parameters));
     }
 
-    /** Through the first node with which it does not fail. */
-    public <T> T ask(Request<T> request) throws IOException {
+    private interface Request<T> {
+        T to(String address) throws IOException;
+    }
+
+    private <T> T ask(Request<T> request) throws IOException {
         IOException last = new IOException("the cluster has no data node yet. Start one.");
         for (String address : respondingFirst()) {
             try {
-                return request.to(http, address);
+                return request.to(address);
             } catch (IOException away) {
                 failed(address);
                 last = away;

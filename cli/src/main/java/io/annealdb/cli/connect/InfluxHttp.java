@@ -2,9 +2,11 @@ package io.annealdb.cli.connect;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
+import java.io.SequenceInputStream;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
@@ -34,6 +36,11 @@ public final class InfluxHttp {
     private static final Duration WRITE_MAX = Duration.ofMinutes(2);
 
     private static final int OK_MAX = 299;
+
+    /**
+     * Of a streamed answer, are received before any is used: up to there another node can step in.
+     */
+    private static final int HEAD_BYTES = 1 << 20;
 
     private final Optional<String> authorization;
     private final String scheme;
@@ -84,7 +91,7 @@ public final class InfluxHttp {
      */
     public record Answer(int status, String body) {
         public boolean isOk() {
-            return status <= OK_MAX;
+            return InfluxHttp.isOk(status);
         }
 
         public JsonNode json() throws IOException {
@@ -98,23 +105,21 @@ public final class InfluxHttp {
 
         /** The same of a body that was read already. */
         public String error(JsonNode json) {
-            String error = errorIn(json);
-            return !error.isEmpty() || isOk() ? error : "HTTP " + status;
+            String whole = json.path("error").asText("");
+            if (!whole.isEmpty()) {
+                return whole;
+            }
+            for (JsonNode result : json.path("results")) {
+                if (result.has("error")) {
+                    return result.path("error").asText();
+                }
+            }
+            return isOk() ? "" : "HTTP " + status;
         }
     }
 
-    /** Of an answer or a chunk, or of its first statement that has one; empty if none has. */
-    public static String errorIn(JsonNode json) {
-        String whole = json.path("error").asText("");
-        if (!whole.isEmpty()) {
-            return whole;
-        }
-        for (JsonNode result : json.path("results")) {
-            if (result.has("error")) {
-                return result.path("error").asText();
-            }
-        }
-        return "";
+    static boolean isOk(int status) {
+        return status <= OK_MAX;
     }
 
     /**
@@ -124,15 +129,37 @@ public final class InfluxHttp {
      */
     public Answer query(String address, String influxQl, Map<String, String> parameters)
             throws IOException {
-        HttpRequest.Builder request =
-                HttpRequest.newBuilder(uri(address, "/query", parameters))
-                        .header("Content-Type", "application/x-www-form-urlencoded")
-                        .POST(BodyPublishers.ofString("q=" + encode(influxQl)));
-        return send(address, request);
+        return send(address, queryRequest(address, influxQl, parameters));
+    }
+
+    private HttpRequest.Builder queryRequest(
+            String address, String influxQl, Map<String, String> parameters) {
+        return HttpRequest.newBuilder(uri(address, "/query", parameters))
+                .header("Content-Type", "application/x-www-form-urlencoded")
+                .POST(BodyPublishers.ofString("q=" + encode(influxQl)));
+    }
+
+    /** The same for an answer of any length. */
+    public StreamedAnswer open(String address, String influxQl, Map<String, String> parameters)
+            throws IOException {
+        HttpResponse<InputStream> response =
+                exchange(
+                        address,
+                        queryRequest(address, influxQl, parameters),
+                        BodyHandlers.ofInputStream());
+        InputStream body = watch(address).watched(response.body());
+        try {
+            InputStream head = new ByteArrayInputStream(body.readNBytes(HEAD_BYTES));
+            return new StreamedAnswer(
+                    address, response.statusCode(), new SequenceInputStream(head, body));
+        } catch (IOException e) {
+            body.close();
+            throw unanswered(address, e);
+        }
     }
 
     /**
-     * The same for a long answer, read as it comes.
+     * The same as bytes, read as they come.
      *
      * @param accepted the form that is wanted; a server that does not have it answers with JSON
      * @throws IOException also if it is none but an error
@@ -140,16 +167,12 @@ public final class InfluxHttp {
     public InputStream stream(
             String address, String influxQl, Map<String, String> parameters, String accepted)
             throws IOException {
-        HttpRequest.Builder request =
-                HttpRequest.newBuilder(uri(address, "/query", parameters))
-                        .header("Content-Type", "application/x-www-form-urlencoded")
-                        .header("Accept", accepted)
-                        .POST(BodyPublishers.ofString("q=" + encode(influxQl)));
-        authorization.ifPresent(text -> request.header("Authorization", text));
-        ReplyWatch watch = watch(address);
         HttpResponse<InputStream> response =
-                watch.await(client.sendAsync(request.build(), BodyHandlers.ofInputStream()));
-        if (response.statusCode() > OK_MAX) {
+                exchange(
+                        address,
+                        queryRequest(address, influxQl, parameters).header("Accept", accepted),
+                        BodyHandlers.ofInputStream());
+        if (!isOk(response.statusCode())) {
             response.body().close();
             throw new IOException(
                     address
@@ -158,7 +181,7 @@ public final class InfluxHttp {
                                     .firstValue("X-Influxdb-Error")
                                     .orElse("HTTP " + response.statusCode()));
         }
-        return watch.watched(response.body());
+        return watch(address).watched(response.body());
     }
 
     private ReplyWatch watch(String address) {
@@ -207,27 +230,35 @@ public final class InfluxHttp {
     }
 
     private Answer send(String address, HttpRequest.Builder request) throws IOException {
+        HttpResponse<String> response =
+                exchange(address, request, BodyHandlers.ofString(StandardCharsets.UTF_8));
+        return new Answer(response.statusCode(), response.body());
+    }
+
+    private <T> HttpResponse<T> exchange(
+            String address, HttpRequest.Builder request, HttpResponse.BodyHandler<T> body)
+            throws IOException {
         authorization.ifPresent(text -> request.header("Authorization", text));
         try {
-            HttpResponse<String> response =
-                    watch(address)
-                            .await(
-                                    client.sendAsync(
-                                            request.build(),
-                                            BodyHandlers.ofString(StandardCharsets.UTF_8)));
-            return new Answer(response.statusCode(), response.body());
-        } catch (InterruptedIOException e) {
-            throw e;
-        } catch (SSLException e) {
-            throw new IOException(
-                    address
-                            + " speaks no HTTPS that can be trusted: "
-                            + e.getMessage()
-                            + ". --unsafe-ssl takes any certificate.",
-                    e);
+            return watch(address).await(client.sendAsync(request.build(), body));
         } catch (IOException e) {
-            throw new IOException("no data node answers at " + scheme + "://" + address, e);
+            throw unanswered(address, e);
         }
+    }
+
+    private IOException unanswered(String address, IOException cause) {
+        return switch (cause) {
+            case InterruptedIOException _ -> cause;
+            case SSLException _ ->
+                    new IOException(
+                            address
+                                    + " speaks no HTTPS that can be trusted: "
+                                    + cause.getMessage()
+                                    + ". --unsafe-ssl takes any certificate.",
+                            cause);
+            default ->
+                    new IOException("no data node answers at " + scheme + "://" + address, cause);
+        };
     }
 
     private URI uri(String address, String path, Map<String, String> parameters) {

@@ -1,5 +1,6 @@
 package io.annealdb.cli.connect;
 
+import io.annealdb.cli.context.HeapAdvice;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -52,6 +53,7 @@ final class ReplyWatch {
             }
             throw new HttpTimeoutException(address + " has stopped answering");
         } catch (ExecutionException e) {
+            HeapAdvice.throwIfCause(e); // or the server would be blamed
             throw e.getCause() instanceof IOException io ? io : new IOException(e.getCause());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

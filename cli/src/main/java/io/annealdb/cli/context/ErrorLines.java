@@ -50,6 +50,7 @@ public final class ErrorLines implements IParameterExceptionHandler, IExecutionE
 
     @Override
     public int handleExecutionException(Exception e, CommandLine commandLine, ParseResult parsed) {
+        HeapAdvice.throwIfCause(e);
         CommandSpec command = commandLine.getCommandSpec();
         if (e instanceof CommandFailure failure) {
             print(command, failure.getMessage());

@@ -1,37 +1,36 @@
 package io.annealdb.cli.report;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.annealdb.cli.connect.StreamedAnswer;
 import io.annealdb.cli.terminal.Style;
 import io.annealdb.cli.terminal.Table;
 import io.annealdb.cli.terminal.Terminal;
 import java.util.ArrayList;
 import java.util.List;
 
-/** InfluxDB's JSON, for people: a table for each series. */
-public final class ResultTable {
-    private ResultTable() {}
+/** InfluxDB's JSON, for people: a table for each series, or for each part of a long one. */
+public final class ResultTable implements StreamedAnswer.Visitor {
+    private final Terminal terminal;
+    private boolean first = true;
 
-    /** Prints the results of all statements up to the first that failed. */
-    public static void print(JsonNode answer, Terminal terminal) {
-        boolean first = true;
-        for (JsonNode result : answer.path("results")) {
-            for (JsonNode message : result.path("messages")) {
-                terminal.note(
-                        message.path("level").asText("note")
-                                + ": "
-                                + message.path("text").asText());
-            }
-            for (JsonNode series : result.path("series")) {
-                if (!first) {
-                    terminal.print("");
-                }
-                first = false;
-                printSeries(series, terminal);
-            }
-        }
+    public ResultTable(Terminal terminal) {
+        this.terminal = terminal;
     }
 
-    private static void printSeries(JsonNode series, Terminal terminal) {
+    @Override
+    public void message(JsonNode message) {
+        terminal.note(message.path("level").asText("note") + ": " + message.path("text").asText());
+    }
+
+    @Override
+    public void series(int statement, JsonNode series) {
+        if (terminal.out().checkError()) {
+            return; // as after "| head": each further line would cost an exception
+        }
+        if (!first) {
+            terminal.print("");
+        }
+        first = false;
         String name = series.path("name").asText("");
         List<String> tags = new ArrayList<>();
         series.path("tags")

@@ -154,11 +154,13 @@ final class Comparison {
     }
 
     private Map<Row, Tally.Day> ask(String influxQl) {
+        Map<Row, Tally.Day> days = new HashMap<>();
         try {
-            return statements.collect(influxQl, HashMap::new, Comparison::addRows);
+            statements.read(influxQl, (statement, series) -> addRows(days, statement, series));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+        return days;
     }
 
     private static void addRows(Map<Row, Tally.Day> days, int statement, JsonNode series) {

@@ -23,19 +23,20 @@ record FieldKeys(List<Key> keys) {
     static Map<String, FieldKeys> of(Statements statements, String database, String policy)
             throws IOException {
         Interner<FieldKeys> known = Interners.newWeakInterner();
-        return statements.<Map<String, FieldKeys>>collect(
+        Map<String, FieldKeys> all = new HashMap<>();
+        statements.read(
                 "SHOW FIELD KEYS ON "
                         + Quoted.name(database)
                         + " FROM "
                         + Quoted.policy(database, policy)
                         + "./.*/",
-                HashMap::new,
-                (all, _, series) ->
+                (_, series) ->
                         all.compute(
                                 series.path("name").asText(),
                                 (_, before) ->
                                         known.intern(
                                                 (before == null ? NONE : before).with(series))));
+        return all;
     }
 
     private FieldKeys with(JsonNode series) {

@@ -1,20 +1,17 @@
 package io.annealdb.cli.transfer;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.MappingIterator;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.ObjectReader;
 import com.google.common.base.Ascii;
 import io.annealdb.cli.connect.HttpNodes;
 import io.annealdb.cli.connect.InfluxHttp;
+import io.annealdb.cli.connect.StreamedAnswer;
 import java.io.IOException;
-import java.io.InputStream;
+import java.io.OutputStream;
 import java.util.Map;
-import java.util.function.Supplier;
 
 /** Statements through whichever data node answers. */
 final class Statements {
-    private static final ObjectReader JSON = new ObjectMapper().readerFor(JsonNode.class);
+
     private static final Map<String, String> CHUNKED = Map.of("epoch", "ns", "chunked", "true");
 
     /** Characters of a statement in an error. */
@@ -36,52 +33,13 @@ final class Statements {
         return json;
     }
 
-    /** Adds the answer to statements to a result. */
-    interface SeriesVisitor<T> {
-        /**
-         * A series may come in several parts.
-         *
-         * @param statement its number in the request, from 0
-         */
-        void visit(T result, int statement, JsonNode series);
-    }
-
     /**
-     * As {@link #run}, in chunks: no {@code max-row-limit} cuts these, and each is parsed as it
-     * comes.
-     *
-     * @param empty gives a result for each node that is asked
+     * As {@link #run}, for an answer of any length; in chunks, which no {@code max-row-limit} cuts.
      */
-    <T> T collect(String influxQl, Supplier<T> empty, SeriesVisitor<T> visitor) throws IOException {
-        record Outcome<T>(T result, String error) {}
-        Outcome<T> outcome =
-                nodes.ask((http, address) -> {
-                    T result = empty.get();
-                    try (InputStream body =
-                            http.stream(address, influxQl, CHUNKED, "application/json")) {
-                        return new Outcome<>(result, read(body, result, visitor));
-                    }
-                });
-        requireNone(outcome.error, influxQl);
-        return outcome.result;
-    }
-
-    /** Up to the first error, which is returned; empty if there is none. */
-    private static <T> String read(InputStream body, T result, SeriesVisitor<T> visitor)
-            throws IOException {
-        MappingIterator<JsonNode> chunks = JSON.readValues(body);
-        while (chunks.hasNextValue()) {
-            JsonNode chunk = chunks.nextValue();
-            String error = InfluxHttp.errorIn(chunk);
-            if (!error.isEmpty()) {
-                return error;
-            }
-            for (JsonNode each : chunk.path("results")) {
-                int statement = each.path("statement_id").asInt();
-                each.path("series").forEach(series -> visitor.visit(result, statement, series));
-            }
+    void read(String influxQl, StreamedAnswer.Visitor visitor) throws IOException {
+        try (StreamedAnswer answer = nodes.open(influxQl, CHUNKED)) {
+            requireNone(answer.read(visitor, OutputStream.nullOutputStream()), influxQl);
         }
-        return "";
     }
 
     private static void requireNone(String error, String influxQl) throws IOException {

@@ -2,6 +2,7 @@ package io.annealdb.cli.connect;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
@@ -38,6 +39,16 @@ class ReplyWatchTest {
                         });
 
         assertThat(watch.await(reply)).isEqualTo("late");
+    }
+
+    @Test
+    void aFullHeapOfTheCommandIsNotBlamedOnTheServer() {
+        var full = new OutOfMemoryError("Java heap space");
+        var reply =
+                CompletableFuture.failedFuture(new IOException("selector manager closed", full));
+
+        assertThatThrownBy(() -> new ReplyWatch("node", OFTEN, () -> true).await(reply))
+                .isSameAs(full);
     }
 
     @Test

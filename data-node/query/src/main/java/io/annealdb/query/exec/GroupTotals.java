@@ -390,6 +390,15 @@ public final class GroupTotals implements RowSink, AutoCloseable {
         }
     }
 
+    boolean isOnDisk() {
+        return runs != null;
+    }
+
+    /** Of all groups together. */
+    int bucketsInMemory() {
+        return groups().shared().bucketCount();
+    }
+
     /** What the groups in memory take, about. */
     long heapBytes() {
         return groups().heapBytes();

@@ -1,17 +1,18 @@
 package io.annealdb.query.exec;
 
 import com.google.common.primitives.Ints;
+import io.annealdb.points.Each;
 import io.annealdb.points.RowSink;
 import io.annealdb.points.SeriesColumns;
 import io.annealdb.points.ShardContent;
 import io.annealdb.points.parallel.SharedWork;
 import io.annealdb.query.Holding;
-import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** Computes {@link TotalsQuestion} from one copy, in parts that several threads share. */
 final class TotalsScan {
@@ -48,18 +49,47 @@ final class TotalsScan {
                         ? copy.partsByTags(localScan(copy), grouping(), partsMax)
                         : copy.parts(localScan(copy), partsMax);
         boolean rowByRow = what.addsRowByRow(scanned.size() == 1 && scanned.get(0).isOneSeries());
-        List<Callable<GroupTotals>> parts = new ArrayList<>();
-        for (ShardContent.Part part : scanned) {
-            parts.add(() -> total(part, rowByRow, thinning.steps().get()));
-        }
-        List<GroupTotals> totals = new SharedWork<>(parts).finish(means.helpers(), means.threads());
+        Function<ShardContent.Part, GroupTotals> total =
+                part -> total(part, rowByRow, thinning.steps().get());
         // With the steps, tails stay in memory while those of the parts are merged.
         GroupTotals all = new GroupTotals(what, holding).thinnedBy(thinning.steps().get());
-        for (GroupTotals some : totals) {
-            holding.accept(0);
-            all.merge(some);
+        if (PartBatches.areTooMany(scanned)) {
+            GroupTotals first = total.apply(scanned.getFirst());
+            scanned =
+                    PartBatches.of(
+                            scanned.subList(1, scanned.size()),
+                            first,
+                            holding.spill().bytesInMemory() / 2);
+            all.merge(first);
         }
+        addAll(scanned, total, means, all);
         return all;
+    }
+
+    /**
+     * Merges in the order of the parts, so sums of floats do not depend on who has read them. On a
+     * busy node each is merged before the next is read: the query's share of memory is small then,
+     * and all parts together would go through the disk.
+     */
+    private void addAll(
+            List<ShardContent.Part> parts,
+            Function<ShardContent.Part, GroupTotals> total,
+            Question.Means means,
+            GroupTotals all) {
+        int done = 0;
+        while (done < parts.size() && !what.keepsValues() && means.busy().getAsBoolean()) {
+            merge(total.apply(parts.get(done++)), all);
+        }
+        List<Callable<GroupTotals>> rest =
+                Each.map(parts.subList(done, parts.size()), part -> () -> total.apply(part));
+        for (GroupTotals some : new SharedWork<>(rest).finish(means.helpers(), means.threads())) {
+            merge(some, all);
+        }
+    }
+
+    private void merge(GroupTotals some, GroupTotals all) {
+        holding.accept(0);
+        all.merge(some);
     }
 
     private ShardContent.Grouping grouping() {

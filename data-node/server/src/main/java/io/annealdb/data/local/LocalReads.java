@@ -33,6 +33,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 
 /**
@@ -60,6 +61,7 @@ public final class LocalReads implements ShardReads {
     private final ShardPlaces places = new ShardPlaces();
     private final Scheduler helpers;
     private final int cores;
+    private final AtomicInteger answering = new AtomicInteger();
     private final NodeId self;
     private final ClusterView cluster;
     private final OwnedShards shards;
@@ -113,12 +115,20 @@ public final class LocalReads implements ShardReads {
 
     @Override
     public <A> A ask(ShardId shard, Question<A> question, boolean asItIs, Holding holding) {
+        answering.incrementAndGet();
         try (ShardView view = view(shard, asItIs)) {
             view.setCheckpoint(() -> holding.accept(0));
-            return question.answer(view, new Question.Means(helpers::execute, cores, holding));
+            return question.answer(
+                    view, new Question.Means(helpers::execute, cores, holding, this::isBusy));
         } catch (DamagedException e) {
             throw damaged(shard, e);
+        } finally {
+            answering.decrementAndGet();
         }
+    }
+
+    private boolean isBusy() {
+        return answering.get() > cores;
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.annealdb.storage.shard.read;
 
 import io.annealdb.points.Each;
+import io.annealdb.points.JoinedParts;
 import io.annealdb.points.MeasurementRange;
 import io.annealdb.storage.ShardView;
 import io.annealdb.storage.block.BlockFile;

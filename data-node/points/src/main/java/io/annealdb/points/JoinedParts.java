@@ -1,14 +1,11 @@
-package io.annealdb.storage.shard.read;
+package io.annealdb.points;
 
 import com.google.common.collect.Iterators;
-import io.annealdb.points.RowSink;
-import io.annealdb.points.SeriesColumns;
-import io.annealdb.storage.ShardView;
 import java.util.Iterator;
 import java.util.List;
 
 /** Parts of a scan that one thread reads one after another. */
-record JoinedParts(List<ShardView.Part> parts) implements ShardView.Part {
+public record JoinedParts(List<ShardContent.Part> parts) implements ShardContent.Part {
     @Override
     public void read(RowSink sink) {
         parts.forEach(part -> part.read(sink));
@@ -16,6 +13,6 @@ record JoinedParts(List<ShardView.Part> parts) implements ShardView.Part {
 
     @Override
     public Iterator<SeriesColumns> rows() {
-        return Iterators.concat(Iterators.transform(parts.iterator(), ShardView.Part::rows));
+        return Iterators.concat(Iterators.transform(parts.iterator(), ShardContent.Part::rows));
     }
 }

@@ -39,4 +39,14 @@ final class Part<T> extends FutureTask<T> {
             }
         }
     }
+
+    /** Runs it or waits for it, where nobody wants its result or its failure. */
+    void end() {
+        run();
+        try {
+            result();
+        } catch (RuntimeException
+                | Error _) { // The failure that has ended the work is the one to report.
+        }
+    }
 }

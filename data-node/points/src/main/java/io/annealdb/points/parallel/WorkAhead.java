@@ -70,14 +70,7 @@ public final class WorkAhead<T> implements Iterator<T>, AutoCloseable {
     @Override
     public void close() {
         closed = true;
-        for (Part<T> part : ahead) {
-            part.run();
-            try {
-                part.result();
-            } catch (RuntimeException e) {
-                // Nobody wants to know any more.
-            }
-        }
+        ahead.forEach(Part::end);
         ahead.clear();
     }
 }

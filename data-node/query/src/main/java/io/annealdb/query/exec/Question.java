@@ -8,7 +8,6 @@ import io.annealdb.query.Holding;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
-import java.util.function.BooleanSupplier;
 
 /**
  * What a shard can be asked for, beside its rows. Whatever stands between a statement and the copy
@@ -33,19 +32,14 @@ public sealed interface Question<A>
      * @param threads how many may work on one answer
      * @param holding notified now and then, by several threads, how many more bytes of heap the
      *     answer takes, or fewer; ends the work by throwing
-     * @param busy whether other answers keep all cores at work, so that helpers would gain nothing
      */
-    record Means(Executor helpers, int threads, Holding holding, BooleanSupplier busy) {
+    record Means(Executor helpers, int threads, Holding holding) {
         /** The thread that asks, and as much memory as there is. */
         public static final Means ALONE = new Means(work -> {}, 1, Holding.UNBOUNDED);
 
-        public Means(Executor helpers, int threads, Holding holding) {
-            this(helpers, threads, holding, () -> false);
-        }
-
         /** The same without helpers. */
         Means alone() {
-            return new Means(helpers, 1, holding, busy);
+            return new Means(helpers, 1, holding);
         }
     }
 

@@ -62,34 +62,27 @@ final class TotalsScan {
                             holding.spill().bytesInMemory() / 2);
             all.merge(first);
         }
-        addAll(scanned, total, means, all);
+        addAll(Each.map(scanned, part -> () -> total.apply(part)), means, all);
         return all;
     }
 
     /**
-     * Merges in the order of the parts, so sums of floats do not depend on who has read them. On a
-     * busy node each is merged before the next is read: the query's share of memory is small then,
-     * and all parts together would go through the disk.
+     * Merges in the order of the parts, so sums of floats do not depend on who has read them; and
+     * as they come, since all parts together may hold each bucket many times. Values take as much
+     * heap merged or not.
      */
-    private void addAll(
-            List<ShardContent.Part> parts,
-            Function<ShardContent.Part, GroupTotals> total,
-            Question.Means means,
-            GroupTotals all) {
-        int done = 0;
-        while (done < parts.size() && !what.keepsValues() && means.busy().getAsBoolean()) {
-            merge(total.apply(parts.get(done++)), all);
+    private void addAll(List<Callable<GroupTotals>> parts, Question.Means means, GroupTotals all) {
+        Consumer<GroupTotals> merge =
+                some -> {
+                    holding.accept(0);
+                    all.merge(some);
+                };
+        SharedWork<GroupTotals> work = new SharedWork<>(parts);
+        if (what.keepsValues()) {
+            work.finish(means.helpers(), means.threads()).forEach(merge);
+        } else {
+            work.finishInOrder(means.helpers(), means.threads(), merge);
         }
-        List<Callable<GroupTotals>> rest =
-                Each.map(parts.subList(done, parts.size()), part -> () -> total.apply(part));
-        for (GroupTotals some : new SharedWork<>(rest).finish(means.helpers(), means.threads())) {
-            merge(some, all);
-        }
-    }
-
-    private void merge(GroupTotals some, GroupTotals all) {
-        holding.accept(0);
-        all.merge(some);
     }
 
     private ShardContent.Grouping grouping() {

@@ -118,8 +118,7 @@ public final class LocalReads implements ShardReads {
         answering.incrementAndGet();
         try (ShardView view = view(shard, asItIs)) {
             view.setCheckpoint(() -> holding.accept(0));
-            return question.answer(
-                    view, new Question.Means(helpers::execute, cores, holding, this::isBusy));
+            return question.answer(view, new Question.Means(this::helpUnlessBusy, cores, holding));
         } catch (DamagedException e) {
             throw damaged(shard, e);
         } finally {
@@ -127,8 +126,11 @@ public final class LocalReads implements ShardReads {
         }
     }
 
-    private boolean isBusy() {
-        return answering.get() > cores;
+    /** With all cores at work a helper would gain no time, and hold one more part in memory. */
+    private void helpUnlessBusy(Runnable help) {
+        if (answering.get() <= cores) {
+            helpers.execute(help);
+        }
     }
 
     @Override

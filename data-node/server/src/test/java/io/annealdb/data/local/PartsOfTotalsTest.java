@@ -31,6 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
@@ -42,6 +43,9 @@ class PartsOfTotalsTest {
     private static final CallSpec.Aggregate SUM =
             new CallSpec.Aggregate(
                     "sum", new ColumnRef("v", FieldType.FLOAT, false), 0, List.of(), 0);
+
+    private static final Executor NONE = _ -> {};
+    private static final Executor PROMPT = Runnable::run;
 
     private record Answer(List<Double> sums, long peakBytes) {}
 
@@ -75,7 +79,7 @@ class PartsOfTotalsTest {
         return shard;
     }
 
-    private static Answer ask(Shard shard, int cores, boolean busy) throws IOException {
+    private static Answer ask(Shard shard, int cores, Executor helpers) throws IOException {
         var held = new AtomicLong();
         var peak = new AtomicLong();
         Holding holding = bytes -> peak.accumulateAndGet(held.addAndGet(bytes), Math::max);
@@ -86,9 +90,7 @@ class PartsOfTotalsTest {
                         new Aggregation(List.of(), List.of(SUM), times));
         var sums = new ArrayList<Double>();
         try (var view = shard.view();
-                var totals =
-                        question.answer(
-                                view, new Question.Means(_ -> {}, cores, holding, () -> busy))) {
+                var totals = question.answer(view, new Question.Means(helpers, cores, holding))) {
             for (var run : totals.points(totals.keys().next(), SUM, true)) {
                 for (int bucket = 0; bucket < run.size(); bucket++) {
                     sums.add(Double.longBitsToDouble(run.bits(bucket)));
@@ -100,21 +102,21 @@ class PartsOfTotalsTest {
     }
 
     @Test
-    void manyCoresTakeAboutTheHeapOfTwo() throws IOException {
+    void manyCoresDoNotHoldEachBucketAsManyTimes() throws IOException {
         var shard = filledShard();
 
-        assertThat(ask(shard, 64, false).peakBytes).isLessThan(2 * ask(shard, 2, false).peakBytes);
+        assertThat(ask(shard, 64, PROMPT).peakBytes).isLessThan(8 * ask(shard, 1, NONE).peakBytes);
     }
 
     @Test
-    void aBusyNodeHoldsFewerPartsAndHasTheSameLastDigits() throws IOException {
+    void partsAreMergedAsTheyComeAndHelpersChangeNoDigit() throws IOException {
         var shard = filledShard();
+        long ofOneCore = ask(shard, 1, NONE).peakBytes;
         for (int cores : new int[] {2, 64}) {
-            var idle = ask(shard, cores, false);
-            var busy = ask(shard, cores, true);
+            var alone = ask(shard, cores, NONE);
 
-            assertThat(busy.sums).isEqualTo(idle.sums);
-            assertThat(busy.peakBytes).isLessThan(idle.peakBytes / 2);
+            assertThat(alone.sums).isEqualTo(ask(shard, cores, PROMPT).sums);
+            assertThat(alone.peakBytes).isLessThan(ofOneCore * 3 / 2);
         }
     }
 }

@@ -37,9 +37,7 @@ public final class InfluxHttp {
 
     private static final int OK_MAX = 299;
 
-    /**
-     * Of a streamed answer, are received before any is used: up to there another node can step in.
-     */
+    /** So much of an answer is buffered first: until then another node can step in. */
     private static final int HEAD_BYTES = 1 << 20;
 
     private final Optional<String> authorization;

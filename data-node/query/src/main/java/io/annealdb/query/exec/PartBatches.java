@@ -9,7 +9,7 @@ import java.util.List;
 /**
  * Joins the parts of a scan where a node with many cores has too many. Each part may come to have
  * every bucket, which takes heap, and which one thread has to merge. The first part shows how many
- * there are. Which thread reads a batch decides nothing, so sums of floats are repeatable.
+ * there are. Batches, and so the last digits of sums, depend on that and on the query's memory.
  */
 final class PartBatches {
     /** So many are read as they are: the others would wait for the first for too long. */

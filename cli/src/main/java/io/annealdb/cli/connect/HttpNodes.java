@@ -62,26 +62,12 @@ public final class HttpNodes {
         List.copyOf(silent.values()).forEach(CompletableFuture::join);
     }
 
-    /** As {@link InfluxHttp#query}, through the first node that answers. */
-    public InfluxHttp.Answer query(String influxQl, Map<String, String> parameters)
-            throws IOException {
-        return ask(address -> http.query(address, influxQl, parameters));
-    }
-
     /** As {@link InfluxHttp#open}, through the first node that answers. */
     public StreamedAnswer open(String influxQl, Map<String, String> parameters) throws IOException {
-        return ask(address -> http.open(address, influxQl, parameters));
-    }
-
-    private interface Request<T> {
-        T to(String address) throws IOException;
-    }
-
-    private <T> T ask(Request<T> request) throws IOException {
         IOException last = new IOException("the cluster has no data node yet. Start one.");
         for (String address : respondingFirst()) {
             try {
-                return request.to(address);
+                return http.open(address, influxQl, parameters);
             } catch (IOException away) {
                 failed(address);
                 last = away;

@@ -1,9 +1,7 @@
 package io.annealdb.cli.transfer;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.base.Ascii;
 import io.annealdb.cli.connect.HttpNodes;
-import io.annealdb.cli.connect.InfluxHttp;
 import io.annealdb.cli.connect.StreamedAnswer;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -11,7 +9,6 @@ import java.util.Map;
 
 /** Statements through whichever data node answers. */
 final class Statements {
-
     private static final Map<String, String> CHUNKED = Map.of("epoch", "ns", "chunked", "true");
 
     /** Characters of a statement in an error. */
@@ -26,25 +23,17 @@ final class Statements {
     /**
      * @throws IOException with the cluster's words if it is refused
      */
-    JsonNode run(String influxQl) throws IOException {
-        InfluxHttp.Answer answer = nodes.query(influxQl, Map.of("epoch", "ns"));
-        JsonNode json = answer.json();
-        requireNone(answer.error(json), influxQl);
-        return json;
+    void run(String influxQl) throws IOException {
+        read(influxQl, (_, _) -> {});
     }
 
-    /**
-     * As {@link #run}, for an answer of any length; in chunks, which no {@code max-row-limit} cuts.
-     */
+    /** The same with its answer, in chunks, which no {@code max-row-limit} cuts. */
     void read(String influxQl, StreamedAnswer.Visitor visitor) throws IOException {
         try (StreamedAnswer answer = nodes.open(influxQl, CHUNKED)) {
-            requireNone(answer.read(visitor, OutputStream.nullOutputStream()), influxQl);
-        }
-    }
-
-    private static void requireNone(String error, String influxQl) throws IOException {
-        if (!error.isEmpty()) {
-            throw new IOException(error + ", to " + Ascii.truncate(influxQl, SHOWN_MAX, "..."));
+            String error = answer.read(visitor, OutputStream.nullOutputStream());
+            if (!error.isEmpty()) {
+                throw new IOException(error + ", to " + Ascii.truncate(influxQl, SHOWN_MAX, "..."));
+            }
         }
     }
 }

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -55,7 +56,9 @@ class HttpNodesTest {
 
     @Test
     void aFrozenNodeGetsNoQueryAndNoTurnUntilItAnswersAPing() throws IOException {
-        assertThat(nodes.query("SHOW DATABASES", Map.of()).isOk()).isTrue();
+        try (var answer = nodes.open("SHOW DATABASES", Map.of())) {
+            assertThat(answer.read((_, _) -> {}, OutputStream.nullOutputStream())).isEmpty();
+        }
         assertThat(queried).containsExactly(addresses.get(1));
         assertThat(nodes.inTurn(0)).isEqualTo(addresses.get(1));
 

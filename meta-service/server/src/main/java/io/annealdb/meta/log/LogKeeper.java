@@ -14,9 +14,9 @@ import org.slf4j.LoggerFactory;
  * for a moment), Ratis takes no more entries until it is opened anew:
  *
  * <pre>
- *   runs ── an entry cannot be written, or the server has ended by itself ──▶ closed ── begun anew ──▶ runs
- *                                                                              ▲   │
- *                                                                              └───┘ still no room: again, a little later
+ *   runs ── an entry cannot be written, or Ratis or a thread of it has ended ──▶ closed ── begun anew ──▶ runs
+ *                                                                                 ▲   │
+ *                                                                                 └───┘ still no room: again, a little later
  * </pre>
  *
  * Its thread is there from the start: a machine that has no room for a file may have none for a
@@ -113,7 +113,7 @@ final class LogKeeper implements Closeable {
             if (!closed && !failed && run.info().isEmpty()) {
                 failed(new IOException("Raft has ended; the node's log says why"));
             } else if (!failed && ExitUtils.isTerminated()) {
-                // Ratis wanted to end the JVM, and one of its threads is gone.
+                // Ratis wanted to end the JVM: a thread has died that is not among RaftThreads.
                 failed(ExitUtils.getFirstExitException());
                 ExitUtils.clear();
             }

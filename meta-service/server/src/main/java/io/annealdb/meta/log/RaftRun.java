@@ -29,8 +29,9 @@ import org.apache.ratis.server.storage.RaftStorage.StartupOption;
 import org.apache.ratis.util.PeerProxyMap;
 
 /**
- * One run of Ratis's server on the folder of the log. It ends with the node, or after a write to
- * the disk has failed: Ratis refuses every entry from then on, so {@link LogKeeper} begins another.
+ * One run of Ratis's server on the folder of the log. It ends with the node, after a write to the
+ * disk has failed (Ratis refuses every entry from then on), or after one of its threads has died;
+ * {@link LogKeeper} then begins another.
  */
 final class RaftRun implements Closeable {
     /** What to do with a folder that cannot be read; follows "set". */
@@ -76,11 +77,14 @@ final class RaftRun implements Closeable {
     private final Setup setup;
     private final RaftServer server;
     private final ImageStateMachine machine;
+    private final RaftThreads threads;
 
-    private RaftRun(Setup setup, RaftServer server, ImageStateMachine machine) {
+    private RaftRun(
+            Setup setup, RaftServer server, ImageStateMachine machine, RaftThreads threads) {
         this.setup = setup;
         this.server = server;
         this.machine = machine;
+        this.threads = threads;
     }
 
     /**
@@ -102,6 +106,7 @@ final class RaftRun implements Closeable {
                         setup.gate(),
                         failed,
                         setup.metrics());
+        RaftThreads threads = new RaftThreads(setup.name(), failed);
         RaftServer server =
                 RaftServer.newBuilder()
                         .setServerId(RaftPeerId.valueOf(setup.name()))
@@ -109,6 +114,7 @@ final class RaftRun implements Closeable {
                         .setProperties(setup.settings())
                         .setParameters(setup.tls())
                         .setStateMachine(machine)
+                        .setThreadGroup(threads)
                         .setOption(
                                 Files.exists(setup.folder())
                                         ? StartupOption.RECOVER
@@ -117,6 +123,7 @@ final class RaftRun implements Closeable {
         try {
             server.start();
         } catch (IOException | RuntimeException | Error e) {
+            threads.closing();
             server.close();
             String advice =
                     Throwables.getRootCause(e) instanceof SnapshotFile.UnusableException
@@ -126,7 +133,7 @@ final class RaftRun implements Closeable {
             throw new IOException(
                     "The log of " + setup.name() + " cannot be opened: " + why + "." + advice, e);
         }
-        return new RaftRun(setup, server, machine);
+        return new RaftRun(setup, server, machine, threads);
     }
 
     private static void refuseTakenPort(InetSocketAddress listen) throws IOException {
@@ -225,6 +232,7 @@ final class RaftRun implements Closeable {
 
     @Override
     public void close() throws IOException {
+        threads.closing();
         server.close();
     }
 }

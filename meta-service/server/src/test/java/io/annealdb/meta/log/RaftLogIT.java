@@ -24,6 +24,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.apache.ratis.protocol.RaftGroupId;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -184,6 +185,29 @@ class RaftLogIT {
 
         await().atMost(PATIENCE).until(() -> logs.get(hanging).trouble().isEmpty());
         assertThat(logs.get(hanging).readLinearizable().databases()).hasSize(2);
+    }
+
+    /** Its heartbeats would go on, so that nobody else is elected, and nothing be committed. */
+    @Test
+    @Tag("long")
+    void aLeaderWhoseCommittingThreadHasDiedOpensItsLogAgain() throws Exception {
+        found(3, new RaftLog.Tuning(1000, 1 << 10, Duration.ofSeconds(2)));
+        String leader = leader();
+        String name = leader + "@" + RaftGroupId.valueOf(GROUP) + "-LeaderStateImpl";
+        Thread committing =
+                Thread.getAllStackTraces().keySet().stream()
+                        .filter(thread -> thread.getName().equals(name))
+                        .findAny()
+                        .orElseThrow();
+
+        committing.interrupt(); // Ratis throws at that
+        committing.join();
+
+        await().atMost(PATIENCE)
+                .ignoreException(NoLeaderException.class)
+                .until(() -> any().propose(createDatabase("taken")).getError().isEmpty());
+        await().atMost(PATIENCE)
+                .until(() -> logs.get(leader).image().database("taken").isPresent());
     }
 
     @Test

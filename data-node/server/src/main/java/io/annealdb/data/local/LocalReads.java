@@ -33,7 +33,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 
 /**
@@ -61,7 +60,7 @@ public final class LocalReads implements ShardReads {
     private final ShardPlaces places = new ShardPlaces();
     private final Scheduler helpers;
     private final int cores;
-    private final AtomicInteger answering = new AtomicInteger();
+    private final SpareCores spare;
     private final NodeId self;
     private final ClusterView cluster;
     private final OwnedShards shards;
@@ -86,6 +85,7 @@ public final class LocalReads implements ShardReads {
             int cores) {
         this.helpers = helpers;
         this.cores = cores;
+        this.spare = new SpareCores(helpers::execute, cores);
         this.self = self;
         this.cluster = cluster;
         this.shards = shards;
@@ -115,21 +115,14 @@ public final class LocalReads implements ShardReads {
 
     @Override
     public <A> A ask(ShardId shard, Question<A> question, boolean asItIs, Holding holding) {
-        answering.incrementAndGet();
+        spare.answerBegins();
         try (ShardView view = view(shard, asItIs)) {
             view.setCheckpoint(() -> holding.accept(0));
-            return question.answer(view, new Question.Means(this::helpUnlessBusy, cores, holding));
+            return question.answer(view, new Question.Means(spare, cores, holding));
         } catch (DamagedException e) {
             throw damaged(shard, e);
         } finally {
-            answering.decrementAndGet();
-        }
-    }
-
-    /** With all cores at work a helper would gain no time, and hold one more part in memory. */
-    private void helpUnlessBusy(Runnable help) {
-        if (answering.get() <= cores) {
-            helpers.execute(help);
+            spare.answerEnds();
         }
     }
 
@@ -257,7 +250,7 @@ public final class LocalReads implements ShardReads {
 
     /**
      * Writes pass a copy by from the moment in which it is none any more. No owner goes without
-     * having heard that it is to go, so one that was told asks meta before it answers.
+     * having been notified, so one that was asks meta before it answers.
      */
     private ClusterImage confirmed(ShardId id) {
         try {

@@ -16,16 +16,18 @@ import java.util.stream.Stream;
 
 /**
  * Measurements of a {@link TallyFile} in the order of their names, at offsets {@code [from, to)};
- * docs/format/import-state.md. A reader holds one name, so thousands of runs can be merged.
+ * docs/format/import-state.md. A reader holds one name and a few KiB, so thousands of runs can be
+ * merged.
  */
 record TallyRun(FileChannel file, long from, long to) {
     private static final int RUN_HEADER_BYTES = Integer.BYTES;
     private static final int ENTRY_HEADER_BYTES = 2 * Integer.BYTES;
+    private static final int READ_AHEAD_BYTES = 4 << 10;
 
     /** A measurement, and where its days are in the file. */
-    record Entry(Tally.Name name, FileChannel file, long offset, int length) {
+    record Entry(Tally.Name name, Chunk near, long offset, int length) {
         void addTo(Map<Long, Tally.Day> days) {
-            ByteReader in = read(file, offset, length);
+            ByteReader in = near.covering(offset, length).reader(offset, length);
             for (long number = 0; in.remaining() > 0; ) {
                 number += in.readZigzag();
                 days.merge(
@@ -39,6 +41,23 @@ record TallyRun(FileChannel file, long from, long to) {
                             return known;
                         });
             }
+        }
+    }
+
+    /** Bytes of a run from an offset on. */
+    private record Chunk(TallyRun run, long start, byte[] bytes) {
+        /** This one if it has these bytes, else one that begins with them. */
+        Chunk covering(long offset, int length) {
+            if (offset >= start && offset + length <= start + bytes.length) {
+                return this;
+            }
+            int ahead = (int) Math.min(READ_AHEAD_BYTES, run.to - offset);
+            return new Chunk(run, offset, read(run.file, offset, Math.max(length, ahead)));
+        }
+
+        ByteReader reader(long offset, int length) {
+            int from = (int) (offset - start);
+            return new ByteReader(bytes, from, from + length);
         }
     }
 
@@ -83,33 +102,42 @@ record TallyRun(FileChannel file, long from, long to) {
     /** The run whose header is at an offset. */
     static TallyRun at(FileChannel file, long offset) {
         long from = offset + RUN_HEADER_BYTES;
-        return new TallyRun(file, from, from + read(file, offset, RUN_HEADER_BYTES).readInt());
+        ByteReader header =
+                new ByteReader(read(file, offset, RUN_HEADER_BYTES), 0, RUN_HEADER_BYTES);
+        return new TallyRun(file, from, from + header.readInt());
     }
 
     Iterator<Entry> entries() {
         return new AbstractIterator<>() {
             private long offset = from;
+            private Chunk chunk = new Chunk(TallyRun.this, from, new byte[0]);
 
             @Override
             protected Entry computeNext() {
                 if (offset == to) {
                     return endOfData();
                 }
-                ByteReader header = read(file, offset, ENTRY_HEADER_BYTES);
+                ByteReader header = next(ENTRY_HEADER_BYTES);
                 int nameBytes = header.readInt();
                 int daysBytes = header.readInt();
-                ByteReader name = read(file, offset + ENTRY_HEADER_BYTES, nameBytes);
-                offset += ENTRY_HEADER_BYTES + nameBytes + daysBytes;
+                ByteReader name = next(nameBytes);
+                offset += daysBytes;
                 return new Entry(
                         new Tally.Name(name.readText(), name.readText(), name.readText()),
-                        file,
+                        chunk,
                         offset - daysBytes,
                         daysBytes);
+            }
+
+            private ByteReader next(int length) {
+                chunk = chunk.covering(offset, length);
+                offset += length;
+                return chunk.reader(offset - length, length);
             }
         };
     }
 
-    private static ByteReader read(FileChannel file, long offset, int length) {
+    private static byte[] read(FileChannel file, long offset, int length) {
         ByteBuffer bytes = ByteBuffer.allocate(length);
         try {
             while (bytes.hasRemaining()) {
@@ -121,6 +149,6 @@ record TallyRun(FileChannel file, long from, long to) {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return new ByteReader(bytes.array(), 0, length);
+        return bytes.array();
     }
 }

@@ -12,6 +12,7 @@ import io.annealdb.query.ast.Statement;
 import io.annealdb.query.grammar.InfluxQl;
 import io.annealdb.query.grammar.ParseException;
 import io.annealdb.transfer.lines.LineFile;
+import io.annealdb.transfer.lines.LineSink;
 import io.annealdb.transfer.lines.Tally;
 import java.io.IOException;
 import java.io.InputStream;
@@ -19,6 +20,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /** Brings line protocol as it stands in a file, or comes over a pipe. */
 public final class LinesImport {
@@ -29,7 +31,7 @@ public final class LinesImport {
     private final ImportPlan plan;
     private final InputStream in;
     private final String name;
-    private final long bytes;
+    private final ImportProgress progress;
     private Set<String> bad = new LinkedHashSet<>();
     private final Set<String> notes = new LinkedHashSet<>();
 
@@ -41,19 +43,24 @@ public final class LinesImport {
         this.plan = plan;
         this.in = in;
         this.name = name;
-        this.bytes = bytes;
+        this.progress = new ImportProgress(plan.terminal(), bytes);
     }
 
     public ImportReport run() throws IOException {
         if (plan.dryRun()) {
             try (TallyFile tally = TallyFile.temporary(plan.state())) {
-                read(new Reader(null, null, null, tally));
+                read(
+                        _ -> {},
+                        (database, policy, lines) ->
+                                count(database, policy, lines.toBytes(), tally));
                 return Reports.ofDryRun(tally, bad, List.copyOf(notes));
             }
         }
         Statements statements = new Statements(plan.nodes());
         if (!plan.withPoints()) {
-            read(new Reader(statements, null, null, (name, time) -> new Tally.Day()));
+            read(
+                    influxQl -> runIfWanted(influxQl, statements),
+                    (_, _, _) -> progress.sent(name, 0));
             return Reports.ofMetadata(List.copyOf(notes));
         }
         try (ImportState state = ImportState.open(plan.state())) {
@@ -66,9 +73,20 @@ public final class LinesImport {
         try (LineSender sender =
                 new LineSender(
                         plan.http(), plan.nodes(), plan.connections(), plan.bytesPerSecond())) {
-            Reader reader = new Reader(statements, sender, new ResumedSteps(state), state.tally());
-            read(reader);
-            reader.note();
+            ResumedSteps steps = new ResumedSteps(state);
+            read(
+                    influxQl -> runIfWanted(influxQl, statements),
+                    (database, policy, lines) -> {
+                        byte[] text = lines.toBytes();
+                        if (!steps.isStored(database, policy, text)) {
+                            count(database, policy, text, state.tally());
+                            sender.take(database, policy, lines);
+                        }
+                        if (steps.isStepFull()) {
+                            endStep(sender, steps);
+                        }
+                    });
+            endStep(sender, steps);
         }
         ImportReport report =
                 Reports.of(
@@ -82,78 +100,54 @@ public final class LinesImport {
         return report;
     }
 
-    private void read(Reader reader) throws IOException {
+    private static void endStep(LineSender sender, ResumedSteps steps) throws IOException {
+        sender.finish();
+        steps.endStep(sender.refusals());
+    }
+
+    /**
+     * @param wanted takes the lines of the databases and policies that the plan asks for
+     */
+    private void read(Consumer<String> statements, LineSink wanted) throws IOException {
+        LineFile.Visitor visitor =
+                new LineFile.Visitor() {
+                    @Override
+                    public void statement(String influxQl) {
+                        statements.accept(influxQl);
+                    }
+
+                    @Override
+                    public void take(String database, String policy, LineBuffer lines)
+                            throws IOException {
+                        if (plan.wants(database) && plan.wantsPolicy(policy)) {
+                            wanted.take(database, policy, lines);
+                        } else {
+                            notes.add(
+                                    "lines of %s.%s are left out: --db and --retention choose"
+                                            .formatted(database, policy));
+                        }
+                    }
+                };
         try {
             new LineFile(
-                            new CountedInput(in, reader.progress::read),
+                            new CountedInput(in, progress::read),
                             plan.database().orElse(""),
                             plan.policy().orElse(""),
-                            reader,
+                            visitor,
                             BATCH_BYTES)
                     .read();
         } finally {
-            reader.progress.end();
+            progress.end();
         }
     }
 
-    /** Sends what it is given, but for what an earlier run has stored. */
-    private final class Reader implements LineFile.Visitor {
-        private final Statements statements;
-        private final LineSender sender;
-        private final ResumedSteps steps;
-        private final Tally tally;
-        private final ImportProgress progress = new ImportProgress(plan.terminal(), bytes);
-
-        /**
-         * @param statements null: none is run
-         * @param sender null, and steps too: no line is written
-         */
-        Reader(Statements statements, LineSender sender, ResumedSteps steps, Tally tally) {
-            this.statements = statements;
-            this.sender = sender;
-            this.steps = steps;
-            this.tally = tally;
-        }
-
-        @Override
-        public void statement(String influxQl) throws IOException {
-            if (statements == null || !isWanted(influxQl)) {
-                return;
-            }
-            try {
+    private void runIfWanted(String influxQl, Statements statements) {
+        try {
+            if (isWanted(influxQl)) {
                 statements.run(influxQl);
-            } catch (IOException e) {
-                notes.add(e.getMessage()); // mostly a database that is there, of another duration
             }
-        }
-
-        @Override
-        public void take(String database, String policy, LineBuffer lines) throws IOException {
-            if (!plan.wants(database) || !plan.wantsPolicy(policy)) {
-                notes.add(
-                        "lines of "
-                                + database
-                                + "."
-                                + policy
-                                + " are left out: --db and --retention choose");
-                return;
-            }
-            byte[] text = lines.toBytes();
-            if (steps == null || !steps.isStored(database, policy, text)) {
-                long values = count(database, policy, text, tally);
-                if (sender != null) {
-                    sender.take(database, policy, lines);
-                }
-                progress.sent(name, values);
-            }
-            if (steps != null && steps.isStepFull()) {
-                note();
-            }
-        }
-
-        void note() throws IOException {
-            sender.finish();
-            steps.endStep(sender.refusals());
+        } catch (IOException e) {
+            notes.add(e.getMessage()); // mostly a database that is there, of another duration
         }
     }
 
@@ -174,8 +168,8 @@ public final class LinesImport {
                 || plan.wants(create.database());
     }
 
-    /** Adds lines to a tally; how many values they have. */
-    private long count(String database, String policy, byte[] lines, Tally tally)
+    /** Adds lines to a tally, and to the progress. */
+    private void count(String database, String policy, byte[] lines, Tally tally)
             throws IOException {
         ParsedLines parsed =
                 LineProtocol.parse(lines, lines.length, Precision.NANOSECOND, System.nanoTime());
@@ -195,6 +189,6 @@ public final class LinesImport {
                 day.add(type, rows.bits(row, column));
             }
         }
-        return rows.valueCount();
+        progress.sent(name, rows.valueCount());
     }
 }

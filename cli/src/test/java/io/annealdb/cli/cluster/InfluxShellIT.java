@@ -3,10 +3,8 @@ package io.annealdb.cli.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import java.io.File;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -16,7 +14,7 @@ class InfluxShellIT {
     @Test
     void theInfluxShellCreatesInsertsSelectsAndLists() throws Exception {
         assumeTrue(
-                installed(),
+                Programs.find("influx").isPresent(),
                 "Debian's influxdb-client is not installed: the influx shell is not tried");
         try (DevCluster cluster = DevCluster.start(dir, 1, 1)) {
             assertThat(influx(cluster, "CREATE DATABASE shop")).isEmpty();
@@ -52,10 +50,5 @@ class InfluxShellIT {
         String out = new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(shell.waitFor()).as(out).isZero();
         return out;
-    }
-
-    private static boolean installed() {
-        return Arrays.stream(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
-                .anyMatch(folder -> new File(folder, "influx").canExecute());
     }
 }

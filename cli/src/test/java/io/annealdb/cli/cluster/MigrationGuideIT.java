@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.annealdb.wire.FreePorts;
-import java.io.File;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -14,7 +13,6 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
@@ -100,10 +98,10 @@ class MigrationGuideIT {
 
     @Test
     void aServerIsMovedWithoutAPause() throws Exception {
-        boolean installed =
-                Arrays.stream(System.getenv("PATH").split(File.pathSeparator))
-                        .anyMatch(folder -> new File(folder, "influxd").canExecute());
-        assumeTrue(installed, "influxd is not installed: the guide is not played");
+
+        assumeTrue(
+                Programs.find("influxd").isPresent(),
+                "influxd is not installed: the guide is not played");
         Process influxd = startInfluxd();
         try (DevCluster cluster = DevCluster.start(dir.resolve("cluster"), 1, 1)) {
             Waiting.until("influxd answers", this::ping, status -> status == 200);

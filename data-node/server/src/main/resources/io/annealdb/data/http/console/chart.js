@@ -8,31 +8,31 @@ function isNumber(value) {
   return typeof value === 'number' || typeof value === 'bigint';
 }
 
-/** @returns {Array<{label: string, times: number[], values: number[]}>} of each numeric column */
-function linesOf(series) {
-  const lines = [];
-  for (const one of series) {
+/** @returns {Array<{one: Object, time: number, at: number}>} a series, and the indexes of two of its columns */
+function numericColumns(series) {
+  return series.flatMap(one => {
     const time = one.columns.indexOf('time');
-    if (time < 0) {
-      continue;
-    }
-    const tags = Object.entries(one.tags ?? {}).map(([key, value]) => `${key}=${value}`).join(' ');
-    one.columns.forEach((column, at) => {
-      if (at === time || !one.values.some(row => isNumber(row[at]))) {
-        return;
-      }
-      const points = one.values
-        .filter(row => isNumber(row[at]))
-        .map(row => [Date.parse(row[time]) / 1000, Number(row[at])])
-        .sort((a, b) => a[0] - b[0]);
-      lines.push({
-        label: [column, tags].filter(part => part).join(' '),
-        times: points.map(point => point[0]),
-        values: points.map(point => point[1]),
-      });
-    });
-  }
-  return lines;
+    return time < 0 ? [] : [...one.columns.keys()]
+      .filter(at => at !== time && one.values.some(row => isNumber(row[at])))
+      .map(at => ({ one, time, at }));
+  });
+}
+
+/**
+ * @param {boolean} named whether the label has the measurement
+ * @returns {{label: string, times: number[], values: number[]}}
+ */
+function lineOf({ one, time, at }, named) {
+  const tags = Object.entries(one.tags ?? {}).map(([key, value]) => `${key}=${value}`).join(' ');
+  const points = one.values
+    .filter(row => isNumber(row[at]))
+    .map(row => [Date.parse(row[time]) / 1000, Number(row[at])])
+    .sort((a, b) => a[0] - b[0]);
+  return {
+    label: [named ? one.name : '', one.columns[at], tags].filter(part => part).join(' '),
+    times: points.map(point => point[0]),
+    values: points.map(point => point[1]),
+  };
 }
 
 const COMPACT = new Intl.NumberFormat('en-US', { notation: 'compact', maximumSignificantDigits: 6 });
@@ -54,8 +54,9 @@ function timeTexts(plot, seconds, axis, space, step) {
  * @returns {string} what is left out; '' if nothing is, null if there is nothing to draw
  */
 export function draw(parent, series, signal) {
-  const all = linesOf(series);
-  const lines = all.slice(0, SERIES_MAX);
+  const all = numericColumns(series);
+  const named = series.some(one => one.name !== series[0].name);
+  const lines = all.slice(0, SERIES_MAX).map(column => lineOf(column, named));
   if (!lines.some(line => new Set(line.times).size > 1)) {
     return null;
   }

@@ -7,8 +7,6 @@ import { showResults } from './result.js';
 
 export const TITLE = 'Explore';
 
-const ROWS_MAX = 10_000;
-
 export async function show(main, { parameters, signal }) {
   const editor = h('textarea', { id: 'statement', rows: 3, spellcheck: 'false', autocapitalize: 'none',
     placeholder: 'SELECT … FROM …', 'aria-describedby': 'keys' });
@@ -31,7 +29,7 @@ export async function show(main, { parameters, signal }) {
     said.textContent = 'Running …';
     const began = performance.now();
     try {
-      const got = await query(editor.value, { db: databases.value, rowsMax: ROWS_MAX, signal: mine.signal });
+      const got = await query(editor.value, { db: databases.value, signal: mine.signal });
       if (!mine.signal.aborted) {
         answer.replaceChildren();
         showResults(answer, got, mine.signal);

@@ -2,6 +2,11 @@
 
 const KEY = 'anneal.authorization';
 
+/** Of an answer: a row may have thousands of values, and a chunk is held whole. */
+const ROWS_MAX = 10_000;
+const VALUES_MAX = 1_000_000;
+const CHUNK_ROWS = 100;
+
 let asking = null;
 let clockAhead = 0;
 
@@ -108,6 +113,11 @@ function exact(key, value, context) {
   return large && /^-?\d+$/.test(context?.source) ? BigInt(context.source) : value;
 }
 
+/** A reviver makes parsing several times slower. */
+function parse(line) {
+  return /[[,]-?\d{16,}[,\]]/.test(line) ? JSON.parse(line, exact) : JSON.parse(line);
+}
+
 export async function cluster(signal) {
   const report = await (await request('/api/cluster', { signal })).json();
   clockAhead = Date.parse(report.at) - Date.now();
@@ -146,30 +156,36 @@ export function changeRepair(job, verb) {
 }
 
 /**
- * Executes statements, and reads the answer until it has more rows than that.
+ * Executes statements, and reads the answer until it has more rows or values than a page can hold.
  *
  * @returns {Promise<{results: Array<{series: Array, error?: string, messages?: Array}>,
  *   cut: boolean, incomplete: string}>}
  */
-export async function query(text, { db = '', rowsMax = 10_000, signal } = {}) {
+export async function query(text, { db = '', signal } = {}) {
   const ending = new AbortController();
   signal?.addEventListener('abort', () => ending.abort());
   const response = await request('/query', {
     method: 'POST',
-    body: new URLSearchParams({ db, q: text, chunked: 'true', chunk_size: '1000' }),
+    body: new URLSearchParams({ db, q: text, chunked: 'true', chunk_size: String(CHUNK_ROWS) }),
     signal: ending.signal,
   });
   const answer = { results: [], cut: false, incomplete: response.headers.get('X-Anneal-Incomplete') ?? '' };
   let rows = 0;
+  let values = 0;
   for await (const line of lines(response.body)) {
-    const chunk = JSON.parse(line, exact);
+    const chunk = parse(line);
     if (chunk.error) {
       throw new NodeError(chunk.error);
     }
     for (const result of chunk.results ?? []) {
-      rows += add(answer.results, result);
+      for (const part of result.series ?? []) {
+        part.values ??= [];
+        rows += part.values.length;
+        values += (1 + part.values.length) * part.columns.length;
+      }
+      add(answer.results, result);
     }
-    if (rows > rowsMax) {
+    if (rows > ROWS_MAX || values > VALUES_MAX) {
       answer.cut = true;
       ending.abort(); // the node stops reading
       break;
@@ -187,11 +203,8 @@ function add(results, { statement_id: id, series = [], error, messages }) {
   if (messages) {
     result.messages = messages;
   }
-  let rows = 0;
   for (const part of series) {
     const last = result.series.at(-1);
-    part.values ??= [];
-    rows += part.values.length;
     if (last?.partial && JSON.stringify([last.name, last.tags]) === JSON.stringify([part.name, part.tags])) {
       last.values.push(...part.values);
       last.partial = part.partial;
@@ -199,7 +212,6 @@ function add(results, { statement_id: id, series = [], error, messages }) {
       result.series.push(part);
     }
   }
-  return rows;
 }
 
 async function* lines(body) {
@@ -207,7 +219,8 @@ async function* lines(body) {
   let rest = '';
   for (;;) {
     const { done, value } = await reader.read();
-    const parts = (rest + (value ?? '')).split('\n');
+    const parts = (value ?? '').split('\n');
+    parts[0] = rest + parts[0];
     rest = done ? '' : parts.pop();
     yield* parts.filter(part => part.trim() !== '');
     if (done) {

@@ -3,7 +3,10 @@
 import { h, number, table } from './dom.js';
 import { draw } from './chart.js';
 
+/** A browser takes seconds for 100,000 cells. The first tables share the rows. */
 const ROWS_AT_ONCE = 200;
+const COLUMNS_AT_ONCE = 50;
+const TABLES_AT_ONCE = 20;
 
 /** Series with the same columns are one table, with their tags as columns. */
 function tablesOf(series) {
@@ -28,18 +31,62 @@ function cell(value) {
   return value === null || value === undefined ? h('span', { class: 'dim' }, '–') : String(value);
 }
 
-function shownTable({ name, columns, rows }) {
-  const view = table(name || 'Answer', columns, rows.slice(0, ROWS_AT_ONCE).map(row => row.map(cell)));
+/**
+ * A button that shows more of a list, for as long as there is more.
+ *
+ * @param {{shown: number, step: number, all: number}} counts
+ * @param {function(number, number): void} show takes the indexes [from, to) of what comes next
+ */
+function moreButton(what, { shown, step, all }, show) {
+  const button = h('button', { type: 'button', onclick: () => {
+    const from = shown;
+    shown = Math.min(shown + step, all);
+    show(from, shown);
+    update();
+  } });
+  const update = () => {
+    button.textContent = `More ${what} (${number(shown)} of ${number(all)})`;
+    button.hidden = shown >= all;
+  };
+  update();
+  return button;
+}
+
+function shownTable({ name, columns, rows }, firstRows) {
+  let height = firstRows;
+  let width = COLUMNS_AT_ONCE;
+  const view = table(name || 'Answer', [], []);
+  const head = view.querySelector('thead tr');
   const body = view.querySelector('tbody');
-  const more = h('button', { type: 'button', onclick: () => {
-    const from = body.rows.length;
-    body.append(...rows.slice(from, from + ROWS_AT_ONCE)
-      .map(row => h('tr', {}, row.map(value => h('td', {}, cell(value))))));
-    more.hidden = body.rows.length === rows.length;
-  } }, 'More rows');
-  more.hidden = rows.length <= ROWS_AT_ONCE;
+  const fill = () => {
+    head.append(...columns.slice(head.cells.length, width).map(column => h('th', { scope: 'col' }, column)));
+    const shown = [...body.rows];
+    rows.slice(0, height).forEach((values, at) => {
+      const row = shown[at] ?? body.appendChild(h('tr'));
+      row.append(...values.slice(row.cells.length, width).map(value => h('td', {}, cell(value))));
+    });
+  };
+  fill();
   return h('section', { class: 'answer' },
-    h('h3', {}, name || 'Answer', ' ', h('span', { class: 'dim' }, `${number(rows.length)} ${rows.length === 1 ? 'row' : 'rows'}`)), view, more);
+    h('h3', {}, name || 'Answer', ' ', h('span', { class: 'dim' }, `${number(rows.length)} ${rows.length === 1 ? 'row' : 'rows'}`)),
+    view,
+    moreButton('rows', { shown: height, step: ROWS_AT_ONCE, all: rows.length }, (_, to) => {
+      height = to;
+      fill();
+    }),
+    ' ',
+    moreButton('columns', { shown: width, step: COLUMNS_AT_ONCE, all: columns.length }, (_, to) => {
+      width = to;
+      fill();
+    }));
+}
+
+function shownTables(tables) {
+  const firstRows = Math.ceil(ROWS_AT_ONCE / Math.min(tables.length, TABLES_AT_ONCE));
+  const some = (from, to) => tables.slice(from, to).map(one => shownTable(one, firstRows));
+  const more = moreButton('tables', { shown: TABLES_AT_ONCE, step: TABLES_AT_ONCE, all: tables.length },
+    (from, to) => more.before(...some(from, to)));
+  return [...some(0, TABLES_AT_ONCE), more];
 }
 
 /** Shows what {@link query} has answered. */
@@ -50,7 +97,7 @@ export function showResults(parent, { results, cut, incomplete }, signal) {
   }
   if (cut) {
     parent.append(h('p', { class: 'message warn-text' },
-      'The answer is longer: the console reads its first rows and ends the request there; statements after it may not have run. Narrow the time range, or group by time.'));
+      'The answer is longer: the console reads its first rows and ends the request there; statements after it may not have run. Narrow the time range, name fewer fields, or group by time.'));
   }
   results.forEach(({ series, error, messages = [] }, at) => {
     const part = h('div', {}, results.length > 1 ? h('h2', {}, `Statement ${at + 1}`) : null);
@@ -73,6 +120,6 @@ export function showResults(parent, { results, cut, incomplete }, signal) {
     } else if (left !== '') {
       chart.after(h('p', { class: 'dim' }, left));
     }
-    part.append(...tablesOf(series).map(shownTable));
+    part.append(...shownTables(tablesOf(series)));
   });
 }

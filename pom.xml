@@ -297,7 +297,7 @@
       <properties><spotless.check.skip>true</spotless.check.skip></properties>
     </profile>
     <profile>
-      <!-- Only the tests that take about a minute each, most of them real processes under faults. .ci/run runs them. -->
+      <!-- Only the slow tests: real processes under faults, and large randomised comparisons. .ci/run runs them. -->
       <id>long</id>
       <properties>
         <groups>long</groups>

@@ -12,6 +12,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -46,6 +47,7 @@ class LastNodeAliveIT {
     }
 
     @Test
+    @Tag("long")
     void theLastNodeServesWhatItCanAndAllConvergesWhenTheOthersReturn() throws Exception {
         Ledger ledger = new Ledger();
         cluster.query(1, "", "CREATE DATABASE d");

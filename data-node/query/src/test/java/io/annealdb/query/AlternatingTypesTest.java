@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -58,6 +59,7 @@ class AlternatingTypesTest {
                 "SELECT max(n) FROM (SELECT count(v) AS n FROM /m/ GROUP BY h)",
                 "SELECT last(v) FROM (SELECT v FROM /m/) GROUP BY h"
             })
+    @Tag("long")
     void theAnswerIsThatOfEachMeasurementInOrder(String statement, @TempDir Path disk) {
         write("v=#.5", "v=\"s#\"", "v=#.5", "v=true", "v=#.5/v=\"t#\"");
         String expected = oneByOne(statement);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -67,6 +68,7 @@ class ComputedRowsTest {
                 "difference(%s);non_negative_derivative(%s);cumulative_sum(%s);integral(%s);moving_average(%s, 3) | difference(nosuch) | none",
                 "mean(%s);count(%s);median(%s);derivative(max(%s));elapsed(last(%s)) | max(nosuch) | time(12ns)"
             })
+    @Tag("long")
     void bothWaysAgree(String inputs, String unknown, String dimension) {
         for (int statement = 0; statement < 20; statement++) {
             String select =

@@ -167,6 +167,7 @@ class LargeSubqueriesTest {
                 "sum(x) | count(f) | GROUP BY time(25ns), * fill(0) | 200 | false",
                 "max(x), h | RATE | GROUP BY time(25ns), * | 200 | false"
             })
+    @Tag("long")
     void shardsComputeWhatNeedsNoOtherShard(
             String outer, String inner, String groups, int end, boolean inShards) {
         String statement =

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -65,6 +66,7 @@ class ManyFieldsTest {
     /** Shards of an earlier release give all fields, which a pattern in FROM takes as they are. */
     @ParameterizedTest
     @MethodSource("statements")
+    @Tag("long")
     void answersAreThoseOfAllFields(String statement) {
         FakeCluster earlier = filled();
         earlier.ignoreFieldChoices();

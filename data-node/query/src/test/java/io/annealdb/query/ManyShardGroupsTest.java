@@ -64,6 +64,7 @@ class ManyShardGroupsTest {
                 "SELECT count(f) FROM /.*/ GROUP BY nowhere SLIMIT 1",
                 "SELECT g FROM m WHERE h =~ /1/ GROUP BY h ORDER BY time DESC SLIMIT 2 SOFFSET 1"
             })
+    @Tag("long")
     void theAnswerIsThatOfOneShardGroup(String statement) {
         String expected = Answer.of(cluster(1_000_000), statement);
         assertThat(expected).contains(" | ");

@@ -7,6 +7,7 @@ import io.annealdb.points.SeriesKey;
 import java.nio.file.Path;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -69,6 +70,7 @@ class PickedDistinctValuesTest {
                 "SELECT difference(mode(f))" + BY_HOST + " fill(0)",
                 "SELECT mode(f) FROM m WHERE i > 2 GROUP BY *"
             })
+    @Tag("long")
     void onlyResultsAreSent(String statement) {
         FakeCluster earlier = cluster();
         earlier.ignoreQuantilePassesInOneShard();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,6 +48,7 @@ class PointLimitTest {
                     1500 | SELECT f FROM m WHERE i = 0
                     6000 | SELECT derivative(f) FROM m GROUP BY h
                     """)
+    @Tag("long")
     void aStatementMayReadJustSoManyRows(long rows, String statement) {
         FakeCluster cluster = cluster();
         assertLimit(cluster, rows, statement, 1 << 24);

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -176,6 +177,7 @@ class QueryMemoryTest {
                 "SELECT derivative(mean(f), 1ns) FROM m WHERE time < 1700 GROUP BY time(1ns)",
                 "SELECT max(a) FROM (SELECT mean(f) AS a FROM m GROUP BY time(1ns) fill(none))",
             })
+    @Tag("long")
     void whatMemoryHasNoRoomForGoesThroughTheDisk(String text, @TempDir Path folder) {
         Statement statement = InfluxQl.parse(text, Map.of()).get(0);
         QueryMemory little = new QueryMemory(65_000, 32_000, new SpillFolder(folder, 0));

@@ -27,6 +27,7 @@ class SeriesSliceTest {
      */
     @ParameterizedTest
     @ValueSource(strings = {"b|a|ab|a!|A|a0|a~", "a|b|c|d|\uD83D\uDE00|\uFF21|é"})
+    @Tag("long")
     void equalsTheSliceOfAllSeries(String values) {
         FakeCluster cluster = new FakeCluster(100, 2, 50).create("db");
         int row = 0;

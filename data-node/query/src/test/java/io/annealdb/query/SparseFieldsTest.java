@@ -3,6 +3,7 @@ package io.annealdb.query;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -38,6 +39,7 @@ class SparseFieldsTest {
                 "min(*), last(own3) AS a, last(own3) AS b %s FROM m GROUP BY *",
                 "spread(*) %s FROM m WHERE own3 > 100 OR z = '0' GROUP BY h"
             })
+    @Tag("long")
     void theValuesThatAreWrittenAreThoseThatAreShown(String rest) {
         String shown = "SELECT " + rest.formatted("");
 

@@ -57,6 +57,7 @@ class SubqueryRewritesTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("long")
     void generatedStatementsKeepTheirAnswers(boolean elsewhere) {
         assertSameAnswers(elsewhere, 100);
     }

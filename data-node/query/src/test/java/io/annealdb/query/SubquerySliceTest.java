@@ -91,6 +91,7 @@ class SubquerySliceTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("long")
     void generatedStatementsKeepTheirAnswers(boolean elsewhere) {
         assertSameAnswers(elsewhere, 60);
     }

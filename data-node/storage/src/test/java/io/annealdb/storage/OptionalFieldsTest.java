@@ -21,6 +21,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -116,6 +117,7 @@ class OptionalFieldsTest {
     /** A merge leaves the lanes alone that a series does not feed. */
     @ParameterizedTest
     @MethodSource("seeds")
+    @Tag("long")
     void seriesWithFewOfManyFieldsAgreeWithTheModel(long seed) throws IOException {
         open(seed, 30);
         List<String> all = IntStream.range(0, 40).mapToObj(field -> "f" + field).toList();
@@ -139,6 +141,7 @@ class OptionalFieldsTest {
     /** So many shapes that the cache keeps sparse rows, beside series that keep their fields. */
     @ParameterizedTest
     @MethodSource("seeds")
+    @Tag("long")
     void rowsThatEachHaveOtherFieldsAgreeWithTheModel(long seed) throws IOException {
         open(seed, 200);
         List<String> all = new ArrayList<>(FIELDS);
@@ -181,6 +184,7 @@ class OptionalFieldsTest {
     /** Hundreds of blocks of a series are open at once, and few have a value in any one row. */
     @ParameterizedTest
     @ValueSource(longs = {0, 1, 2})
+    @Tag("long")
     void seriesWithHundredsOfRareFieldsAgreeWithTheModel(long seed) throws IOException {
         open(seed, 200);
         List<String> all = new ArrayList<>(FIELDS);

@@ -55,6 +55,7 @@ class OrderedHistoryTest {
 
     @ParameterizedTest
     @MethodSource("fewSeeds")
+    @Tag("long")
     void theShardHoldsWhatTheModelHolds(long seed) throws IOException {
         fixture =
                 new Fixture(

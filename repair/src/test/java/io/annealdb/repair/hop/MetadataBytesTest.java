@@ -238,6 +238,7 @@ class MetadataBytesTest {
     }
 
     @Test
+    @Tag("long")
     void whatIsSentWithoutComparingIsNamed() throws IOException {
         int series = 2000;
         int steps = 128;

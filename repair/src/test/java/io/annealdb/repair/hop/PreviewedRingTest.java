@@ -33,6 +33,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -116,6 +117,7 @@ class PreviewedRingTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
+    @Tag("long")
     void eachHopSendsThePreviewedPointsAndBytes(long seed) throws Exception {
         copies(seed);
         NodeId start = new NodeId(1 + (int) (seed / 4 % nodes.size()));

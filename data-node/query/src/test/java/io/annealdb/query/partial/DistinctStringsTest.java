@@ -28,6 +28,7 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -93,6 +94,7 @@ class DistinctStringsTest {
         "500, 9, false, 1000000",
         "30000, 2, true, 100000000"
     })
+    @Tag("long")
     void resultsAreThoseOfAllPoints(
             int different, int repeats, boolean ascending, long memory, @TempDir Path folder) {
         List<String> all = new ArrayList<>(strings(different));

@@ -8,6 +8,7 @@ import io.annealdb.data.node.RealCluster;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,6 +23,7 @@ class NewestOfEachHostTest {
     @TempDir private Path dir;
 
     @Test
+    @Tag("long")
     void theAnswerIsThatOfAllRows() throws Exception {
         try (RealCluster two = new RealCluster(dir, 1)) {
             InfluxApi api =

@@ -77,6 +77,7 @@ class SpreadDataTest {
     }
 
     @Test
+    @Tag("long")
     void answersThatAreReadInPartsAreLikeThoseReadAtOnce() throws Exception {
         try (RealCluster alone = new RealCluster(Files.createDirectory(dir.resolve("one")), 1);
                 RealCluster two = new RealCluster(Files.createDirectory(dir.resolve("two")), 1)) {

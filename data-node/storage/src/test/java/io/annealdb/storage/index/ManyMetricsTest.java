@@ -23,6 +23,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -102,6 +103,7 @@ class ManyMetricsTest {
 
     @ParameterizedTest
     @CsvSource({"1, 1, 50000", "7, 3, 50000", "1, 4, 200"})
+    @Tag("long")
     void theFirstValuesOfEachMeasurementComeWithFewOthers(int step, int first, long pageBytes) {
         Set<String> tags = Set.of("pod", "l3");
         List<TagValue> given = paged(every(step), tags, pageBytes, first);

@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -80,6 +81,7 @@ class MeasurementJoinTest extends ManyMetricsSets {
 
     @ParameterizedTest
     @CsvSource({"0, 20000, 9999", "500, 20000, 9999", "0, 9000, 2", "500, 90000, 3"})
+    @Tag("long")
     void pagesAndLimitsLoseNoValue(int gap, long bytes, long valuesMax) throws IOException {
         SeriesSet set = set(gap);
         RoaringBitmap some = random(70);

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  * One data node of three is left, and no meta node. Each shard has two owners, so data-1 owns some
  * with data-2, some with data-3, and some not at all.
  */
+@Tag("long")
 class LastNodeAliveIT {
     private static final int WEEK = 7 * 24 * 3600;
     private static final int NEW_WEEK = 50 * WEEK;
@@ -47,7 +48,6 @@ class LastNodeAliveIT {
     }
 
     @Test
-    @Tag("long")
     void theLastNodeServesWhatItCanAndAllConvergesWhenTheOthersReturn() throws Exception {
         Ledger ledger = new Ledger();
         cluster.query(1, "", "CREATE DATABASE d");

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * several another one may come to lead on a busy machine, and a hop that it begins anew counts
  * twice.
  */
+@Tag("long")
 class RingRepairIT {
     @TempDir private static Path dir;
     @AutoClose private static DevCluster cluster;
@@ -68,7 +69,6 @@ class RingRepairIT {
     }
 
     @Test
-    @Tag("long") // two looks, a write timeout apart
     void aDifferenceIsFoundInAShardThatIsWrittenToMeanwhile() throws Exception {
         Ledger ledger = new Ledger();
         cluster.query(1, "", "CREATE DATABASE busy");
@@ -96,7 +96,6 @@ class RingRepairIT {
     }
 
     @Test
-    @Tag("long")
     void aRingHealsAShardThatIsWrittenToWithoutAFailedWrite() throws Exception {
         Ledger ledger = new Ledger();
         cluster.query(1, "", "CREATE DATABASE hot");

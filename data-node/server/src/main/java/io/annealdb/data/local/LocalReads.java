@@ -250,7 +250,7 @@ public final class LocalReads implements ShardReads {
 
     /**
      * Writes pass a copy by from the moment in which it is none any more. No owner goes without
-     * having been notified, so one that was asks meta before it answers.
+     * having been notified, so a leaving owner asks meta before it answers.
      */
     private ClusterImage confirmed(ShardId id) {
         try {

@@ -3,41 +3,34 @@ package io.annealdb.cli.cluster;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.net.URLEncoder;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The console in a browser, with answers that no page could hold whole. */
 @Tag("long")
+@EnabledIf(
+        value = "io.annealdb.cli.cluster.Browser#isInstalled",
+        disabledReason = "chromium or chromedriver is not installed: the console is not tried")
 class ConsoleIT {
-    private static DevCluster cluster;
-    private static Browser browser;
+    @TempDir private static Path dir;
+    @AutoClose private static DevCluster cluster;
+    @AutoClose private static Browser browser;
 
     @BeforeAll
-    static void start(@TempDir Path dir) throws Exception {
-        assumeTrue(
-                Browser.isInstalled(),
-                "chromium or chromedriver is not installed: the console is not tried");
+    static void start() throws Exception {
         cluster = DevCluster.start(dir, 1, 1);
         cluster.query(1, "", "CREATE DATABASE d");
         browser = Browser.start(dir.resolve("browser"));
-    }
-
-    @AfterAll
-    static void stop() throws Exception {
-        try (var _ = cluster;
-                var _ = browser) {
-            // closes those that have started
-        }
     }
 
     private static void write(int lines, IntFunction<String> line) {

@@ -98,7 +98,6 @@ class MigrationGuideIT {
 
     @Test
     void aServerIsMovedWithoutAPause() throws Exception {
-
         assumeTrue(
                 Programs.find("influxd").isPresent(),
                 "influxd is not installed: the guide is not played");

@@ -5,10 +5,10 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /** Programs of others that some tests need, and without which they are skipped. */
-final class Programs {
+public final class Programs {
     private Programs() {}
 
-    static Optional<File> find(String name) {
+    public static Optional<File> find(String name) {
         return Arrays.stream(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
                 .map(folder -> new File(folder, name))
                 .filter(File::canExecute)

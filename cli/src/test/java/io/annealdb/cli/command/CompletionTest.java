@@ -3,10 +3,10 @@ package io.annealdb.cli.command;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.annealdb.cli.cluster.Programs;
 import io.annealdb.cli.context.CommandContext;
 import io.annealdb.cli.context.ExitCode;
 import io.annealdb.cli.terminal.Terminals;
-import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -17,7 +17,6 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,7 +31,7 @@ class CompletionTest {
     @ParameterizedTest
     @ValueSource(strings = {"bash", "zsh", "fish"})
     void isAcceptedByItsShell(String shell) throws Exception {
-        assumeTrue(isInstalled(shell));
+        assumeTrue(Programs.find(shell).isPresent());
         assertThat(run(shell, "-n", script(shell).toString())).isEmpty();
     }
 
@@ -53,7 +52,7 @@ class CompletionTest {
 
     @Test
     void bashCompletesByIt() throws Exception {
-        assumeTrue(isInstalled("bash"));
+        assumeTrue(Programs.find("bash").isPresent());
         String typed =
                 "source "
                         + script("bash")
@@ -105,11 +104,6 @@ class CompletionTest {
         CommandLineRun run = CommandLineRun.of("completion", shell);
         assertThat(run.exitCode()).isEqualTo(ExitCode.DONE);
         return Files.writeString(folder.resolve(shell), run.out());
-    }
-
-    private static boolean isInstalled(String shell) {
-        return Stream.of(System.getenv("PATH").split(File.pathSeparator))
-                .anyMatch(folder -> Files.isExecutable(Path.of(folder, shell)));
     }
 
     private static String run(String... command) throws IOException, InterruptedException {

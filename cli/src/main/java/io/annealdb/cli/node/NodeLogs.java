@@ -134,6 +134,16 @@ public final class NodeLogs {
         root.addAppender(appender);
         SilentLogging.quietLibraries(context);
         JulForwarding.install();
+        Thread.setDefaultUncaughtExceptionHandler(NodeLogs::uncaught);
+    }
+
+    /** Java would print it to stderr, not in the log's file and format. */
+    private static void uncaught(Thread thread, Throwable cause) {
+        LoggerFactory.getLogger(NodeLogs.class)
+                .error(
+                        "The thread {} has died. This is a bug in AnnealDB, please report it.",
+                        thread.getName(),
+                        cause);
     }
 
     private static Logger root(LoggerContext context) {

@@ -5,7 +5,6 @@ import io.annealdb.image.ClusterImage;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.Optional;
-import org.apache.ratis.util.ExitUtils;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -112,10 +111,6 @@ final class LogKeeper implements Closeable {
             wait(LOOK_MILLIS);
             if (!closed && !failed && run.info().isEmpty()) {
                 failed(new IOException("Raft has ended; the node's log says why"));
-            } else if (!failed && ExitUtils.isTerminated()) {
-                // Ratis wanted to end the JVM: a thread has died that is not among RaftThreads.
-                failed(ExitUtils.getFirstExitException());
-                ExitUtils.clear();
             }
         }
         return !closed && !failed;

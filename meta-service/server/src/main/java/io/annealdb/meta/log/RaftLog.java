@@ -41,7 +41,6 @@ import org.apache.ratis.protocol.exceptions.LeaderNotReadyException;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
-import org.apache.ratis.util.ExitUtils;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -120,8 +119,6 @@ public final class RaftLog implements Closeable {
             Supplier<Optional<String>> removed,
             MetricRegistry metrics)
             throws IOException {
-        // Ratis would end the JVM, and with it the other nodes that may live there.
-        ExitUtils.disableSystemExit();
         SHADED_GRPC.setLevel(Level.WARNING);
         RaftGroup group =
                 RaftGroup.valueOf(

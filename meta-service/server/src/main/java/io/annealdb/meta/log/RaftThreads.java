@@ -3,6 +3,7 @@ package io.annealdb.meta.log;
 import java.io.IOException;
 import java.util.function.Consumer;
 import org.apache.ratis.util.Daemon;
+import org.apache.ratis.util.ExitUtils;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -13,6 +14,14 @@ import org.slf4j.LoggerFactory;
  */
 final class RaftThreads extends ThreadGroup {
     private static final Logger LOG = LoggerFactory.getLogger(RaftThreads.class);
+
+    static {
+        // Ratis would end the JVM, and with it the other nodes that may live there. This call also
+        // installs its handler, which is not for threads of others.
+        Thread.UncaughtExceptionHandler handler = Thread.getDefaultUncaughtExceptionHandler();
+        ExitUtils.disableSystemExit();
+        Thread.setDefaultUncaughtExceptionHandler(handler);
+    }
 
     private final Consumer<Throwable> failed;
     private volatile boolean closing;

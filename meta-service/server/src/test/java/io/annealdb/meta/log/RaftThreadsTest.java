@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.ratis.util.Daemon;
+import org.apache.ratis.util.ExitUtils;
 import org.junit.jupiter.api.Test;
 
 class RaftThreadsTest {
@@ -60,6 +61,14 @@ class RaftThreadsTest {
 
         assertThat(failures).isEmpty();
         assertThat(passedOn).isEmpty();
+    }
+
+    @Test
+    void ratisDoesNotKeepTheHandlerOfTheJvm() throws Exception {
+        threads();
+        ExitUtils.isTerminated(); // any first use installs it
+
+        assertThat("" + Thread.getDefaultUncaughtExceptionHandler()).doesNotContain("ratis");
     }
 
     @Test

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-class HangupTest {
+class NodeLogsTest {
     @TempDir Path dir;
 
     /** Another test may be the first to log, at the same time. */
@@ -30,7 +30,7 @@ class HangupTest {
         Path log = dir.resolve("data.log");
         Path rotated = dir.resolve("data.log.1");
         NodeLogs.toFile(log, LogFormat.text, "data-1");
-        Logger logger = LoggerFactory.getLogger(HangupTest.class);
+        Logger logger = LoggerFactory.getLogger(NodeLogsTest.class);
         logger.info("before");
         Files.move(log, rotated);
         logger.info("meanwhile");
@@ -43,6 +43,26 @@ class HangupTest {
     }
 
     @Test
+    void aThreadThatDiesIsLoggedInTheFormatOfTheLog() throws Exception {
+        Path log = dir.resolve("data.log");
+        NodeLogs.toFile(log, LogFormat.json, "data-1");
+
+        Thread.ofPlatform()
+                .name("failing")
+                .start(() -> {
+                    throw new IllegalStateException("broken");
+                })
+                .join();
+
+        assertThat(Files.readAllLines(log))
+                .filteredOn(line -> line.contains("failing has died"))
+                .singleElement()
+                .asString()
+                .startsWith("{")
+                .contains("IllegalStateException: broken");
+    }
+
+    @Test
     void aLogThatCannotBeWrittenEndsTheStart() {
         assertThatThrownBy(() -> NodeLogs.toFile(dir, LogFormat.text, "data-1"))
                 .hasMessageContaining(dir + " cannot be written");
@@ -50,6 +70,7 @@ class HangupTest {
 
     @AfterEach
     void logNothing() {
+        Thread.setDefaultUncaughtExceptionHandler(null);
         LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
         context.reset();
         context.getLogger(Logger.ROOT_LOGGER_NAME).setLevel(Level.OFF);

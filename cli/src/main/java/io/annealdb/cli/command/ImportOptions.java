@@ -106,9 +106,18 @@ final class ImportOptions {
                             state.orElseGet(
                                     () -> stateOf(source + target + cluster.image().clusterId())));
             ImportReport report = run.of(plan);
-            output.print(report, () -> report.print(context.terminal()));
+            output.print(report, () -> print(report));
             return report.isWhole() ? ExitCode.DONE : ExitCode.FAILED;
         }
+    }
+
+    private void print(ImportReport report) {
+        report.printFindings(context.terminal());
+        context.terminal()
+                .print(
+                        noPoints && !dryRun
+                                ? "Databases and policies are made. No points were written."
+                                : report.summary());
     }
 
     private Path stateOf(String what) {

@@ -57,7 +57,7 @@ public record ImportReport(
         return damaged.isEmpty() && refused.isEmpty() && missingDays == 0;
     }
 
-    public void print(Terminal terminal) {
+    public void printFindings(Terminal terminal) {
         notes.forEach(note -> terminal.print("note: " + note));
         damaged.forEach(what -> terminal.print("left out: " + what));
         refused.forEach(what -> terminal.print("refused: " + what));
@@ -82,13 +82,17 @@ public record ImportReport(
                             + " more here than there: something else has written to "
                             + (more == 1 ? "it." : "them."));
         }
+    }
+
+    /** The last line of an import that has read the points. */
+    public String summary() {
         String all =
                 Units.count(values, "value") + " of " + Units.count(measurements, "measurement");
-        terminal.print(
-                !stored
-                        ? all + " can be read. Nothing was written."
-                        : missingDays == 0
-                                ? all + " are here: counts and sums by day are those of the source."
-                                : all + " were read; not all of them are here.");
+        if (!stored) {
+            return all + " can be read. Nothing was written.";
+        }
+        return missingDays == 0
+                ? all + " are here: counts and sums by day are those of the source."
+                : all + " were read; not all of them are here.";
     }
 }

@@ -56,6 +56,9 @@ class HistoryMovesIT {
         String bucket = "s3://backups/of/plant";
         try (S3Server objects = new S3Server(dir);
                 DevCluster cluster = DevCluster.start(dir.resolve("cluster"), 1, 1)) {
+            CommandLineRun prepared = cluster.must("import", influxdb.toString(), "--no-points");
+            assertThat(prepared.out()).contains("No points were written").doesNotContain("values");
+
             CommandLineRun came = cluster.must("import", influxdb.toString(), "--state", state);
             assertThat(came.out()).contains("7,045 values of 6 measurements are here");
             String before = cluster.query(1, "plant", COUNT).body();

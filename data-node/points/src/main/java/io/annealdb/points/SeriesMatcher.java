@@ -1,19 +1,30 @@
 package io.annealdb.points;
 
+import com.google.common.collect.ArrayListMultimap;
+import com.google.common.collect.HashMultimap;
+import com.google.common.collect.ListMultimap;
+import com.google.common.collect.SetMultimap;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
-/** A predicate for many series: its lists of measurements, keys and values of tags are sets. */
+/**
+ * A predicate for many series: its lists of measurements, keys and values of tags are sets, and
+ * alternatives of several parts are looked up by the value of a tag.
+ */
 public final class SeriesMatcher {
     private final Set<String> measurements = new HashSet<>();
     private final Set<SeriesKey> keys = new HashSet<>();
     private final Map<String, Set<String>> valuesByTag = new HashMap<>();
     private final List<Predicate<SeriesKey>> alternatives = new ArrayList<>();
+
+    private final List<SeriesPredicate.All> conjunctions = new ArrayList<>();
 
     private SeriesMatcher() {}
 
@@ -33,6 +44,7 @@ public final class SeriesMatcher {
 
     private Predicate<SeriesKey> ofAny(SeriesPredicate.Any any) {
         add(any);
+        indexConjunctions();
         valuesByTag.forEach(
                 (tag, values) -> alternatives.add(series -> values.contains(series.tag(tag))));
         return series ->
@@ -51,9 +63,35 @@ public final class SeriesMatcher {
             keys.add(one.key());
         } else if (alternative instanceof SeriesPredicate.TagIs is) {
             valuesByTag.computeIfAbsent(is.tag(), tag -> new HashSet<>()).add(is.value());
+        } else if (alternative instanceof SeriesPredicate.All all) {
+            conjunctions.add(all);
         } else {
             alternatives.add(of(alternative));
         }
+    }
+
+    /** Each by its tag that has the most values among all. */
+    private void indexConjunctions() {
+        SetMultimap<String, String> values = HashMultimap.create();
+        conjunctions.forEach(all -> tagsOf(all).forEach(is -> values.put(is.tag(), is.value())));
+        Map<String, ListMultimap<String, Predicate<SeriesKey>>> byTag = new HashMap<>();
+        for (SeriesPredicate.All all : conjunctions) {
+            tagsOf(all)
+                    .max(Comparator.comparingInt(is -> values.get(is.tag()).size()))
+                    .ifPresentOrElse(
+                            is ->
+                                    byTag.computeIfAbsent(is.tag(), _ -> ArrayListMultimap.create())
+                                            .put(is.value(), of(all)),
+                            () -> alternatives.add(of(all)));
+        }
+        byTag.forEach((tag, byValue) ->
+                alternatives.add(series -> anySays(true, byValue.get(series.tag(tag)), series)));
+    }
+
+    private static Stream<SeriesPredicate.TagIs> tagsOf(SeriesPredicate.All all) {
+        return all.parts().stream()
+                .filter(SeriesPredicate.TagIs.class::isInstance)
+                .map(SeriesPredicate.TagIs.class::cast);
     }
 
     private static boolean anySays(

@@ -47,7 +47,11 @@ class RowConditionTest {
                                     any("ab", "b")));
             row.keySet().removeIf(field -> !field.equals("c") && random.nextInt(5) == 0);
             rows.add(row);
-            StringBuilder line = new StringBuilder("m n=1i");
+            String host = List.of("ab", "b", "éa", "").get(time / 7 % 4);
+            String disk = List.of("ab", "b").get(time / 50 % 2);
+            StringBuilder line =
+                    new StringBuilder(
+                            "m,d=" + disk + (host.isEmpty() ? "" : ",h=" + host) + " n=1i");
             row.forEach((field, value) ->
                     line.append(
                             (value instanceof String
@@ -55,6 +59,7 @@ class RowConditionTest {
                                             : value instanceof Long ? ",%s=%si" : ",%s=%s")
                                     .formatted(field, value)));
             cluster.write("db", line + " " + time);
+            row.putAll(Map.of("h", host, "d", disk));
         }
     }
 
@@ -117,6 +122,23 @@ class RowConditionTest {
         return list.toString();
     }
 
+    /** Conditions that each apply to a value of the tags h and d, or of the field s. */
+    private String cases() {
+        boolean excluding = random.nextBoolean();
+        StringJoiner cases = new StringJoiner(excluding ? " AND " : " OR ", "(", ")");
+        for (int left = random.nextInt(2, 9); left > 0; left--) {
+            List<String> parts = new ArrayList<>(List.of(any(condition(0), "i > 1", "c = true")));
+            for (int guards = random.nextInt(4); guards > 0; guards--) {
+                String operator = excluding == random.nextInt(12) > 0 ? " != " : " = ";
+                String name = any("h", "h", "d", "s");
+                parts.add(any(name + operator + constant(2), constant(2) + operator + name));
+            }
+            Collections.shuffle(parts, random);
+            cases.add("(" + String.join(excluding ? " OR " : " AND ", parts) + ")");
+        }
+        return cases.toString();
+    }
+
     private String constant(int kind) {
         return switch (kind) {
             case 0 -> String.valueOf(random.nextInt(-3, 7));
@@ -136,6 +158,13 @@ class RowConditionTest {
     void listsOfValuesHoldWhereTheirComparisonsDo() {
         for (int statement = 0; statement < 600; statement++) {
             assertAgree(statement % 2 == 0 ? list() : list() + any(" AND ", " OR ") + list());
+        }
+    }
+
+    @Test
+    void casesOfTagsHoldWhereTheirOperandsDo() {
+        for (int statement = 0; statement < 200; statement++) {
+            assertAgree(cases());
         }
     }
 

@@ -103,6 +103,10 @@ final class BlockCondition {
         if (clause instanceof ValueList list) {
             return meetingList(list, block);
         }
+        if (clause instanceof TagCases cases) {
+            boolean ofField = filter.fields().contains(cases.name());
+            return meeting(ofField ? cases.all() : cases.of(block.series()), block);
+        }
         return ((Clause.Term) clause).expr() instanceof Expr.Binary binary
                         && binary.operator().comparison()
                 ? comparing(binary, block)

@@ -9,12 +9,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A condition in the form in which it is evaluated: a chain of AND or OR is one list, and its
- * comparisons of one name with constants are one {@link ValueList}.
+ * A condition in the form in which it is evaluated: a chain of AND or OR is one list, its
+ * comparisons of one name with constants are one {@link ValueList}, and its operands for single
+ * values of a tag are {@link TagCases}.
  */
-sealed interface Clause permits Clause.Chain, Clause.Term, ValueList {
+sealed interface Clause permits Clause.Chain, Clause.Term, ValueList, TagCases {
     /**
      * @param joint AND or OR
+     * @param parts if there are none, AND holds and OR does not
      */
     record Chain(Operator joint, List<Clause> parts) implements Clause {}
 
@@ -26,14 +28,29 @@ sealed interface Clause permits Clause.Chain, Clause.Term, ValueList {
     static Clause of(Expr condition) {
         Expr expr = SeriesFilter.unwrapped(condition);
         return expr instanceof Expr.Binary binary && binary.operator().logical()
-                ? chain(binary)
+                ? of(binary.operator(), operands(binary))
                 : new Term(expr);
     }
 
-    private static Clause chain(Expr.Binary chain) {
-        Operator joint = chain.operator();
+    /**
+     * @param operands without brackets around them
+     */
+    static Clause of(Operator joint, List<Expr> operands) {
+        List<Expr> others = new ArrayList<>();
+        List<Clause> cases = TagCases.among(joint, operands, others);
+        List<Clause> parts = withLists(joint, others);
+        parts.addAll(cases);
+        return parts.size() == 1 ? parts.getFirst() : new Chain(joint, List.copyOf(parts));
+    }
+
+    /** Of a chain of one operator, without their brackets. */
+    static List<Expr> operands(Expr.Binary chain) {
         List<Expr> operands = new ArrayList<>();
-        addOperands(chain, joint, operands);
+        addOperands(chain, chain.operator(), operands);
+        return operands;
+    }
+
+    private static List<Clause> withLists(Operator joint, List<Expr> operands) {
         Map<ValueList.Key, List<Expr>> lists = new HashMap<>();
         for (Expr operand : operands) {
             ValueList.Key.of(operand, joint)
@@ -49,7 +66,7 @@ sealed interface Clause permits Clause.Chain, Clause.Term, ValueList {
                 parts.add(alike.size() == 1 ? of(operand) : new ValueList(key, alike));
             }
         }
-        return parts.size() == 1 ? parts.get(0) : new Chain(joint, List.copyOf(parts));
+        return parts;
     }
 
     private static void addOperands(Expr chain, Operator joint, List<Expr> operands) {

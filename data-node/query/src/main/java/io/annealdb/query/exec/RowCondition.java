@@ -53,6 +53,9 @@ final class RowCondition {
         if (clause instanceof ValueList list) {
             return meetingList(list, among);
         }
+        if (clause instanceof TagCases cases) {
+            return meeting(isTag(cases.name()) ? cases.of(run.series()) : cases.all(), among);
+        }
         Expr expr = ((Clause.Term) clause).expr();
         if (!(expr instanceof Expr.Binary binary)) {
             return expr instanceof Expr.BooleanLiteral truth && truth.value() ? among : none;
@@ -214,7 +217,7 @@ final class RowCondition {
         return expr instanceof Expr.VarRef ref && indexOf.applyAsInt(ref) < 0;
     }
 
-    private static String tag(SeriesKey series, Expr.VarRef ref) {
+    static String tag(SeriesKey series, Expr.VarRef ref) {
         return ref.name().equals("_name") && ref.cast() != DataType.TAG
                 ? series.measurement()
                 : series.tag(ref.name());

@@ -51,10 +51,7 @@ final class ValueList implements Clause {
         this.key = key;
         List<Expr> constants = Each.map(comparisons, each -> side((Expr.Binary) each, false));
         boolean strings = key.type == FieldType.STRING;
-        texts =
-                strings
-                        ? new TextSet(Each.map(constants, c -> ((Expr.StringLiteral) c).value()))
-                        : null;
+        texts = strings ? new TextSet(Each.map(comparisons, ValueList::textOf)) : null;
         integers =
                 key.type == FieldType.INTEGER
                         ? new LongSet(
@@ -67,6 +64,11 @@ final class ValueList implements Clause {
                         : new LongSet(
                                 constants.stream()
                                         .mapToLong(c -> ColumnComparison.ordered(asFloat(c))));
+    }
+
+    /** Of a comparison whose key has the type of strings. */
+    static String textOf(Expr comparison) {
+        return ((Expr.StringLiteral) side((Expr.Binary) comparison, false)).value();
     }
 
     /** The side that has the name, or the other one. */

@@ -1,5 +1,6 @@
 package io.annealdb.query.plan;
 
+import io.annealdb.points.Each;
 import io.annealdb.points.SeriesPredicate;
 import io.annealdb.query.ast.DataType;
 import io.annealdb.query.ast.Expr;
@@ -48,9 +49,27 @@ public record SeriesFilter(SeriesPredicate series, boolean exact) {
         }
         List<SeriesPredicate> terms = new ArrayList<>();
         boolean exact = addTerms(binary, binary.operator(), isField, terms);
+        return exact
+                ? new SeriesFilter(joined(binary.operator(), terms), true)
+                : inexact(binary.operator(), terms);
+    }
+
+    /**
+     * Terms about rows match every series. Without them, a threshold for each of many hosts is a
+     * plain list of hosts.
+     */
+    private static SeriesFilter inexact(Operator joint, List<SeriesPredicate> terms) {
+        List<SeriesPredicate> naming =
+                Each.filter(terms, term -> !(term instanceof SeriesPredicate.Every));
+        if (naming.isEmpty() || joint == Operator.OR && naming.size() < terms.size()) {
+            return ROWS;
+        }
         return new SeriesFilter(
-                binary.operator() == Operator.AND ? allOf(terms) : new SeriesPredicate.Any(terms),
-                exact);
+                naming.size() == 1 ? naming.getFirst() : joined(joint, naming), false);
+    }
+
+    private static SeriesPredicate joined(Operator joint, List<SeriesPredicate> terms) {
+        return joint == Operator.AND ? allOf(terms) : new SeriesPredicate.Any(terms);
     }
 
     /**

@@ -81,6 +81,12 @@ class BlockConditionTest {
                     i != 2.5 AND i != 3.0  | UNKNOWN
                     i != '1' AND i != '2'  | NONE
                     i > 9 OR h = 'b' OR h = 'a' | ALL
+                    h = 'a' AND i > 2 OR h = 'b' AND i > 4 | ALL
+                    h = 'a' AND i > 4 OR h = 'b' AND i > 2 | UNKNOWN
+                    h = 'c' AND i > 2 OR h = 'b' AND i > 2 | NONE
+                    (h != 'c' OR i > 9) AND (h != 'b' OR i > 9) | ALL
+                    (h != 'a' OR i > 9) AND (h != 'b' OR i > 2) | NONE
+                    (s != 'a' OR i > 9) AND (s != 'b' OR i > 9) | NONE
                     """)
     void aBlockOfThreeAndFiveIsDecidedByItsBounds(String condition, Rows expected) {
         Aggregation what = countOfI(condition, Set.of());

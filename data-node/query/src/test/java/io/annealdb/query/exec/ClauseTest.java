@@ -3,6 +3,7 @@ package io.annealdb.query.exec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.annealdb.points.FieldType;
+import io.annealdb.points.SeriesKey;
 import io.annealdb.query.ast.SelectStatement;
 import io.annealdb.query.grammar.InfluxQl;
 import java.util.List;
@@ -49,5 +50,27 @@ class ClauseTest {
         assertThat(chain.parts())
                 .map(part -> part instanceof ValueList)
                 .containsExactly(false, true, false, false);
+    }
+
+    @Test
+    void aSeriesIsLeftWithTheOneThresholdAmongThousandsThatNamesIt() {
+        String thresholds =
+                IntStream.range(0, 5_000)
+                        .mapToObj(each ->
+                                "dc = 'x' AND host = 'h%d' AND disk = 'd%d' AND i > %d"
+                                        .formatted(each / 5, each % 5, each))
+                        .collect(Collectors.joining(" OR "));
+        RowFilter filter = filter(thresholds);
+        SeriesKey series = SeriesKey.ofCanonical("m,dc=x,disk=d2,host=h7");
+
+        TagCases hosts = (TagCases) filter.condition().clause();
+        TagCases disks = (TagCases) hosts.of(series);
+
+        assertThat(disks.of(series))
+                .isEqualTo(
+                        filter("dc = 'x' AND host = 'h7' AND disk = 'd2' AND i > 37")
+                                .condition()
+                                .clause());
+        assertThat(filter.canBeSent()).isTrue();
     }
 }

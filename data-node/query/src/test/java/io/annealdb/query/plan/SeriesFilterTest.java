@@ -81,6 +81,18 @@ class SeriesFilterTest {
     }
 
     @Test
+    void thresholdsForSingleHostsAreAListOfThese() {
+        assertThat(filter("host = 'a' AND v > 1 OR (v > 2 AND host = 'b')"))
+                .isEqualTo(new SeriesFilter(hosts("a", "b"), false));
+    }
+
+    @Test
+    void exceptionsForSingleHostsLeaveOutNoSeries() {
+        assertThat(filter("(host != 'a' OR v > 1) AND (host != 'b' OR v > 2)"))
+                .isEqualTo(new SeriesFilter(new SeriesPredicate.Every(), false));
+    }
+
+    @Test
     void valuesThatAreExcludedOneByOneAreOneList() {
         assertThat(filter("host != 'a' AND dc = 'x' AND (host != 'b' AND host != 'c')").series())
                 .isEqualTo(new All(List.of(new TagIs("dc", "x"), new Not(hosts("a", "b", "c")))));

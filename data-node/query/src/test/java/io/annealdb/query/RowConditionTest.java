@@ -169,6 +169,26 @@ class RowConditionTest {
     }
 
     @Test
+    void eachOfManyFieldsIsComparedWithItsOwnBound() {
+        for (int time = 0; time < 30; time++) {
+            int high = time;
+            cluster.write(
+                    "db",
+                    IntStream.range(0, 20)
+                            .mapToObj(field ->
+                                    "f%d=%di".formatted(field, field == high ? field + 1 : field))
+                            .collect(Collectors.joining(",", "wide ", " " + time)));
+        }
+        String anyAbove =
+                IntStream.range(0, 20)
+                        .mapToObj("f%1$d > %1$d"::formatted)
+                        .collect(Collectors.joining(" OR "));
+
+        assertThat(Answer.of(cluster, "SELECT count(f0) FROM wide WHERE h = 'a' OR " + anyAbove))
+                .isEqualTo("wide | time count | 0 20");
+    }
+
+    @Test
     void aListComparesIntegersExactlyUnlessASideIsAFloat() {
         cluster.write("db", "large i=9007199254740993i,f=9007199254740992 1");
         String select = "SELECT count(i) FROM large WHERE ";

@@ -3,6 +3,7 @@ package io.annealdb.query.exec;
 import com.google.common.collect.Iterables;
 import io.annealdb.points.FieldType;
 import io.annealdb.points.RowPicker;
+import io.annealdb.points.SeriesKey;
 import io.annealdb.points.SeriesSummary;
 import io.annealdb.query.ast.Expr;
 import io.annealdb.query.ast.Operator;
@@ -37,10 +38,19 @@ final class BlockCondition {
         }
     }
 
+    /**
+     * @param tested the statistics of the fields that the condition reads, by slot; null for one
+     *     that the block does not have
+     */
+    private record Block(SeriesKey series, SeriesSummary.Column[] tested) {}
+
     private final RowFilter filter;
 
-    /** For each field that the condition reads, its offset among those of the scan. */
-    private final int[] offsets;
+    /** For each of the filter's columns, its slot; casts of one field have the same. */
+    private final int[] slotOfColumn;
+
+    /** For each field of the scan, its slot; -1 if the condition does not read it. */
+    private final int[] slotOfField;
 
     /** For each field of the scan, whether a row needs no other value to count. */
     private final boolean[] wanted;
@@ -51,8 +61,16 @@ final class BlockCondition {
     BlockCondition(RowFilter filter, ColumnReader reader) {
         int first = reader.wanted().size() - filter.columns().size();
         this.filter = filter;
-        this.offsets = new int[filter.columns().size()];
-        Arrays.setAll(offsets, column -> reader.offsetOf(first + column));
+        this.slotOfField = new int[reader.scanned().size()];
+        Arrays.fill(slotOfField, -1);
+        this.slotOfColumn = new int[filter.columns().size()];
+        for (int column = 0; column < slotOfColumn.length; column++) {
+            int field = reader.offsetOf(first + column);
+            if (field >= 0 && slotOfField[field] < 0) {
+                slotOfField[field] = column;
+            }
+            slotOfColumn[column] = field < 0 ? column : slotOfField[field];
+        }
         this.wanted = new boolean[reader.scanned().size()];
         for (int column = 0; column < first; column++) {
             if (reader.offsetOf(column) >= 0) {
@@ -87,16 +105,22 @@ final class BlockCondition {
         return Optional.of(block -> condition.rowsOf(block) == Rows.NONE);
     }
 
-    Rows rowsOf(SeriesSummary block) {
-        for (int field : block.fields()) {
-            if (wanted[field]) {
-                return meeting(filter.condition().clause(), block);
+    Rows rowsOf(SeriesSummary summary) {
+        SeriesSummary.Column[] tested = new SeriesSummary.Column[slotOfColumn.length];
+        boolean hasWanted = false;
+        for (int at = 0; at < summary.fields().length; at++) {
+            int field = summary.fields()[at];
+            hasWanted |= wanted[field];
+            if (slotOfField[field] >= 0) {
+                tested[slotOfField[field]] = summary.columns()[at];
             }
         }
-        return Rows.NONE;
+        return hasWanted
+                ? meeting(filter.condition().clause(), new Block(summary.series(), tested))
+                : Rows.NONE;
     }
 
-    private Rows meeting(Clause clause, SeriesSummary block) {
+    private Rows meeting(Clause clause, Block block) {
         if (clause instanceof Clause.Chain chain) {
             return meetingChain(chain, block);
         }
@@ -113,7 +137,7 @@ final class BlockCondition {
                 : Rows.UNKNOWN;
     }
 
-    private Rows meetingChain(Clause.Chain chain, SeriesSummary block) {
+    private Rows meetingChain(Clause.Chain chain, Block block) {
         boolean all = chain.joint() == Operator.AND;
         Rows deciding = all ? Rows.NONE : Rows.ALL;
         Rows otherwise = all ? Rows.ALL : Rows.NONE;
@@ -127,7 +151,7 @@ final class BlockCondition {
         return otherwise;
     }
 
-    private Rows meetingList(ValueList list, SeriesSummary block) {
+    private Rows meetingList(ValueList list, Block block) {
         if (!filter.fields().contains(list.name())) {
             return RowCondition.tagHolds(block.series(), list) ? Rows.ALL : Rows.NONE;
         }
@@ -145,7 +169,7 @@ final class BlockCondition {
         return Rows.UNKNOWN;
     }
 
-    private Rows comparing(Expr.Binary comparison, SeriesSummary block) {
+    private Rows comparing(Expr.Binary comparison, Block block) {
         Expr left = SeriesFilter.unwrapped(comparison.left());
         Expr right = SeriesFilter.unwrapped(comparison.right());
         Operator operator = comparison.operator();
@@ -190,10 +214,12 @@ final class BlockCondition {
     }
 
     /** Null if they are not known. */
-    private Bounds bounds(Expr operand, SeriesSummary block) {
+    private Bounds bounds(Expr operand, Block block) {
         if (operand instanceof Expr.VarRef ref) {
             int index = filter.fields().indexOf(ref);
-            return index < 0 ? null : bounds(filter.columns().get(index), offsets[index], block);
+            return index < 0
+                    ? null
+                    : bounds(filter.columns().get(index), block.tested[slotOfColumn[index]]);
         }
         if (operand instanceof Expr.IntegerLiteral literal) {
             return Bounds.of(FieldType.INTEGER, literal.value());
@@ -207,16 +233,13 @@ final class BlockCondition {
         return operand instanceof Expr.StringLiteral ? Bounds.of(FieldType.STRING, 0) : null;
     }
 
-    private static Bounds bounds(ColumnReader.Wanted read, int offset, SeriesSummary block) {
-        for (int at = 0; at < block.fields().length; at++) {
-            if (block.fields()[at] == offset) {
-                SeriesSummary.Column column = block.columns()[at];
-                boolean cast = !read.asStored() && column.type() != read.type();
-                return cast || column.type() == FieldType.UNSIGNED
-                        ? null
-                        : new Bounds(column.type(), column.min(), column.max());
-            }
+    private static Bounds bounds(ColumnReader.Wanted read, SeriesSummary.Column column) {
+        if (column == null) {
+            return Bounds.MISSING;
         }
-        return Bounds.MISSING;
+        boolean cast = !read.asStored() && column.type() != read.type();
+        return cast || column.type() == FieldType.UNSIGNED
+                ? null
+                : new Bounds(column.type(), column.min(), column.max());
     }
 }

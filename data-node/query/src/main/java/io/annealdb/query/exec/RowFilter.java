@@ -33,7 +33,7 @@ public record RowFilter(
     public static final RowFilter NONE = new RowFilter(null, List.of(), List.of(), List.of());
 
     public RowFilter {
-        fields = List.copyOf(fields);
+        fields = IndexedList.copyOf(fields);
         columns = List.copyOf(columns);
         ranges = List.copyOf(ranges);
     }

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
@@ -57,7 +58,7 @@ public final class DeleteIndex {
             if (names.isEmpty()) {
                 unnamed.add(position);
             }
-            for (Name name : names.orElse(List.of())) {
+            for (Name name : Set.copyOf(names.orElse(List.of()))) {
                 byName.computeIfAbsent(name, first -> new ArrayList<>(1)).add(position);
             }
         }

@@ -166,27 +166,38 @@ public final class Selection {
 
     /**
      * What parts that follow one another begin with is selected once: the measurement of many
-     * deletes.
+     * deletes. Any other part begins with its smallest postings.
      */
     private RoaringBitmap ofAny(SeriesPredicate.Any any, RoaringBitmap among) {
         SeriesUnion found = new SeriesUnion();
         SeriesPredicate first = null;
         RoaringBitmap ofFirst = null;
-        for (SeriesPredicate part : any.parts()) {
-            if (part instanceof SeriesPredicate.All all && all.parts().size() > 1) {
-                if (!all.parts().get(0).equals(first)) {
-                    first = all.parts().get(0);
-                    ofFirst = of(first, among);
-                }
-                if (!ofFirst.isEmpty()) {
-                    List<SeriesPredicate> others = all.parts().subList(1, all.parts().size());
-                    found.add(ofAll(others, ofFirst));
-                }
-            } else {
+        List<SeriesPredicate> parts = any.parts();
+        for (int at = 0; at < parts.size(); at++) {
+            SeriesPredicate part = parts.get(at);
+            SeriesPredicate begin = firstOf(part);
+            if (begin != null
+                    && !begin.equals(first)
+                    && at + 1 < parts.size()
+                    && begin.equals(firstOf(parts.get(at + 1)))) {
+                first = begin;
+                ofFirst = of(first, among);
+            }
+            if (begin == null || !begin.equals(first)) {
                 found.add(of(part, among));
+            } else if (!ofFirst.isEmpty()) {
+                List<SeriesPredicate> terms = ((SeriesPredicate.All) part).parts();
+                found.add(ofAll(terms.subList(1, terms.size()), ofFirst));
             }
         }
         return found.finish();
+    }
+
+    /** Of several terms that must all hold; else null. */
+    private static SeriesPredicate firstOf(SeriesPredicate part) {
+        return part instanceof SeriesPredicate.All all && all.parts().size() > 1
+                ? all.parts().getFirst()
+                : null;
     }
 
     private RoaringBitmap ofAll(List<SeriesPredicate> parts, RoaringBitmap among) {

@@ -449,7 +449,7 @@ class SeriesIndexTest {
     }
 
     private static SeriesPredicate predicate(Random random, int depth) {
-        return switch (random.nextInt(depth == 0 ? 7 : 11)) {
+        return switch (random.nextInt(depth == 0 ? 7 : 12)) {
             case 0 -> new SeriesPredicate.Every();
             case 1 -> new SeriesPredicate.MeasurementIs("m" + random.nextInt(9));
             case 2 -> new SeriesPredicate.MeasurementMatches(pattern(random, "m"));
@@ -462,6 +462,7 @@ class SeriesIndexTest {
             case 6 -> new SeriesPredicate.SeriesIs(key(random.nextInt(400)));
             case 7 -> new SeriesPredicate.Not(predicate(random, depth - 1));
             case 10 -> longList(random);
+            case 11 -> pairs(random);
             case 8 ->
                     new SeriesPredicate.All(
                             List.of(predicate(random, depth - 1), predicate(random, depth - 1)));
@@ -469,6 +470,16 @@ class SeriesIndexTest {
                     new SeriesPredicate.Any(
                             List.of(predicate(random, depth - 1), predicate(random, depth - 1)));
         };
+    }
+
+    /** Alternatives of which some neighbours begin alike. */
+    private static SeriesPredicate pairs(Random random) {
+        List<SeriesPredicate> pairs = new ArrayList<>();
+        for (int pair = 0; pair < 6; pair++) {
+            SeriesPredicate first = new SeriesPredicate.MeasurementIs("m" + random.nextInt(3));
+            pairs.add(new SeriesPredicate.All(List.of(first, predicate(random, 0))));
+        }
+        return new SeriesPredicate.Any(pairs);
     }
 
     /** Whoever has them reads them without a lock, while others come. */

@@ -114,10 +114,7 @@ final class ImportOptions {
     private void print(ImportReport report) {
         report.printFindings(context.terminal());
         context.terminal()
-                .print(
-                        noPoints && !dryRun
-                                ? "Databases and policies are made. No points were written."
-                                : report.summary());
+                .print(noPoints && !dryRun ? "No points were written." : report.summary());
     }
 
     private Path stateOf(String what) {
